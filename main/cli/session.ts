@@ -40,9 +40,17 @@ export async function withSource<T>(
 ): Promise<T> {
   if (options.snapshot.length > 0 && options.context !== undefined)
     throw new UsageError('--snapshot cannot be used with --context.')
+  return withCommandEngine(options, (engine, signal) => openSource(engine, options, signal).then(run))
+}
+
+/** Like `withEngine`, and also handles interruptions and turns expected errors into exit codes. */
+export function withCommandEngine<T>(
+  options: GlobalOptions,
+  run: (engine: Engine, signal: AbortSignal) => Promise<T>,
+): Promise<T> {
   // Piping into `head` must not interrupt writes or change the exit code.
   const signal = createExitSignal({ ignoreClosedOutput: true })
-  return withEngine(options, signal, engine => openSource(engine, options, signal).then(run)).catch(error => {
+  return withEngine(options, signal, engine => run(engine, signal)).catch(error => {
     // Report the interruption instead of the errors that it caused.
     if (signal.aborted) throw signal.reason
     throw isAppError(error) ? toExitError(error.body) : error
@@ -76,6 +84,11 @@ export async function openSource(
   signal: AbortSignal,
 ): Promise<OpenedSource> {
   const entry = await resolveEntry(engine, options)
+  return { engine, entry, api: await openEntry(engine, entry), signal }
+}
+
+/** Opens a context, and waits for its API discovery. */
+export async function openEntry(engine: Engine, entry: ContextEntry): Promise<ApiClient> {
   const progressMessage =
     entry.origin === 'snapshot' ? `Loading ${entry.name} …` : `Waiting for ${entry.name} (${entry.server}) …`
   const progressTimer = setTimeout(() => {
@@ -87,7 +100,7 @@ export async function openSource(
     const api = await engine.contexts.open(entry.id)
     await waitUntilReady(api)
     for (const problem of formatSnapshotProblems(engine, entry)) console.error(hangingIndent(problem))
-    return { engine, entry, api, signal }
+    return api
   } catch (error) {
     if (!isAppError(error)) throw error
     // A snapshot's error lists only its first problems.

@@ -115,7 +115,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...writeServices.handlers,
       ...views,
       ...upgrade.handlers,
-      ...createMultiClusterHandlers(services, { ...views, ...upgrade.handlers }),
+      ...createMultiClusterHandlers(services, helm, { ...views, ...upgrade.handlers }),
       ...createPlanImpactHandlers(services, writeServices.writes, upgrade),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),
@@ -192,10 +192,11 @@ function createViewHandlers(
 /** Features that combine the views of several clusters. */
 function createMultiClusterHandlers(
   services: Services,
+  helm: Helm,
   views: ReturnType<typeof createViewHandlers> & Upgrade['handlers'],
 ) {
   const deps = { ...services, views }
-  const drift = createDriftHandlers(deps)
+  const drift = createDriftHandlers({ ...deps, releaseReader: helm.comparableReader })
   return {
     ...drift,
     ...createClusterHandlers(deps),

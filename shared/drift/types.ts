@@ -1,5 +1,5 @@
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContextId, KubeObject } from '#shared/kube/index.ts'
 
 export type DriftCategory = 'policy' | 'webhook' | 'podSecurity' | 'crd' | 'helm' | 'rbac'
 
@@ -42,3 +42,6 @@ export interface DriftMatrix {
   /** What could not be read. Objects of these kinds may be missing from `items`. */
   readonly incomplete: readonly { readonly context: ContextId; readonly message: string }[]
 }
+
+/** The compared fields of an object in the reference and in another cluster. */
+export type DriftSides = Readonly<Record<'reference' | 'object', KubeObject | null>>

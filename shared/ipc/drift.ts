@@ -1,5 +1,4 @@
-import type { DriftMatrix } from '#shared/drift/types.ts'
-import type { KubeObject } from '#shared/kube/index.ts'
+import type { DriftMatrix, DriftSides } from '#shared/drift/types.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, noParams, z } from './schemas.ts'
 
@@ -9,14 +8,14 @@ const contexts = z.array(contextId).min(2).max(100)
 export const drift = {
   /** Items that are the same everywhere are only counted, unless `includeSame` is set. */
   'drift.matrix': stateStream<DriftMatrix>()(
-    z.strictObject({ contexts, includeSame: z.boolean() }),
+    z.strictObject({ contexts, includeSame: z.boolean(), namespace: z.string().max(253).optional() }),
     noParams,
   ),
   /**
    * Both sides of each difference in a cell, in the order of `differences`, without the ignored fields and with
    * Secret values masked. For a cell that is the same, the one entry is the object itself.
    */
-  'drift.sides': stateStream<readonly Readonly<Record<'reference' | 'object', KubeObject | null>>[]>()(
+  'drift.sides': stateStream<readonly DriftSides[]>()(
     z.strictObject({ reference: contextId, context: contextId, item: z.string().max(2000) }),
     noParams,
   ),

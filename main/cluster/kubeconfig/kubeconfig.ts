@@ -1,6 +1,7 @@
 import { rm } from 'node:fs/promises'
 import path from 'node:path'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
+import { runSliced } from '#main/platform/workers/runSliced.ts'
 import {
   type Clock,
   mapSteps,
@@ -26,7 +27,6 @@ import { type JoinedContext, joinContexts, type LoadedFile } from './joinContext
 import { applyContextSettings, findCurrentContext, toEntry, toKubeconfigFile } from './list.ts'
 import { savePastedKubeconfig } from './paste.ts'
 import { resolveContext } from './resolve.ts'
-import { runSliced } from './steps.ts'
 import type { ImpersonationOverride, Kubeconfig, ResolvedContext } from './types.ts'
 import { FolderWatcher } from './watcher.ts'
 

@@ -5,7 +5,7 @@ import { defineSummaryStore } from './summaryStore.ts'
 
 const group = 'apiextensions.k8s.io'
 const kind = 'CustomResourceDefinition'
-const storeFactory = defineSummaryStore<KubeObject>('objects', ({ object }) => {
+const withoutSchemas = defineSummaryStore<KubeObject>('objects', ({ object }) => {
   if (object === null) return null
   const versions = listAt(object, 'spec', 'versions').map(version => ({ ...fieldsOf(version), schema: null }))
   const annotations = {
@@ -23,7 +23,7 @@ const storeFactory = defineSummaryStore<KubeObject>('objects', ({ object }) => {
 
 /** Watches all CRDs but drops their schemas, which can be a megabyte each. */
 export class CrdSummaryWatch extends KindWatch<KubeObject> {
-  constructor(options: KindWatchOptions) {
+  constructor(options: KindWatchOptions, storeFactory = withoutSchemas) {
     super(options, { group, kind, storeFactory })
   }
 

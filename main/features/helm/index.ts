@@ -5,6 +5,7 @@
 
 import {
   type LiveView,
+  type Sources,
   type StreamFactory,
   shareStream,
   type ViewDependencies,
@@ -12,8 +13,9 @@ import {
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
-import type { ObjectRef } from '#shared/kube/index.ts'
+import type { ObjectListState, ObjectRef } from '#shared/kube/index.ts'
 import { type ChartCrdReader, createChartCrdReader } from './chartCrds.ts'
+import { createComparableReader } from './comparable.ts'
 import type { Job, RunJob } from './jobs.ts'
 import type { ManifestObjects } from './manifest.ts'
 import { watchResources } from './resources.ts'
@@ -31,6 +33,8 @@ export interface Helm {
   readonly failures: StreamFactory<never, FailureReport>
   readonly chartCrdReader: (view: LiveView) => ChartCrdReader
   readonly releaseReader: (view: LiveView) => RevisionReader
+  /** The latest revision of each release, as objects that drift can compare. */
+  readonly comparableReader: (view: LiveView) => (sources: Sources) => ObjectListState
   /** The objects in a revision's manifest. They include Secret data and must stay in the main process. */
   readObjects(context: string, storage: ObjectRef, signal: AbortSignal): Promise<ManifestObjects>
 }
@@ -76,6 +80,7 @@ export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTi
     failures: shareStream(({ context }, notify) => watchFailures(viewOptions(context, notify))),
     readObjects: async (context, storage, signal) =>
       runInWorker(signal, 'objects', await readStoredRelease(contexts.get(context), storage, signal)),
+    comparableReader: view => createComparableReader(viewOptions(view.api.context, view.onChange), view),
     chartCrdReader: view => createChartCrdReader(viewOptions(view.api.context, view.onChange), view),
     releaseReader: view => createRevisionReader(viewOptions(view.api.context, view.onChange), view),
   }

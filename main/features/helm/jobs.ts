@@ -3,6 +3,7 @@ import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { compareCrdFiles, printCrdFile, readCrdFiles } from './crdFiles.ts'
 import { decodeRelease, type StoredRelease } from './decode.ts'
 import { detectDrift } from './drift.ts'
+import { getReleaseEffect } from './effect.ts'
 import { parseManifestObjects } from './manifest.ts'
 import { diffReleases, getReleaseContent, getReleaseDetails } from './release.ts'
 
@@ -14,6 +15,7 @@ export const jobs = {
     diffReleases(before === null ? {} : decodeRelease(before), decodeRelease(after), revealSecrets),
   /** The result includes Secret data and must stay in the main process. */
   objects: (stored: StoredRelease) => parseManifestObjects(textAt(decodeRelease(stored), 'manifest')),
+  effect: (stored: StoredRelease, key: Uint8Array) => getReleaseEffect(decodeRelease(stored), key),
   crdNames: (stored: StoredRelease) => [...readCrdFiles(decodeRelease(stored)).keys()],
   crd: (stored: StoredRelease, name: string) => printCrdFile(decodeRelease(stored), name),
   compareCrds: (stored: StoredRelease, history: readonly StoredRelease[], crds: readonly KubeObject[]) =>

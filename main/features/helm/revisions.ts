@@ -38,7 +38,7 @@ function parseStoredRevision(object: KubeObject): readonly StoredRevision[] {
 }
 
 /** Keeps the first item with each key. */
-function uniqueBy(
+export function uniqueBy(
   items: readonly StoredRevision[],
   keyOf: (item: StoredRevision) => string | number,
 ): readonly StoredRevision[] {
@@ -131,7 +131,7 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
   }
 }
 
-const staleSinceOf = (lists: readonly ObjectListState[]): number | null =>
+export const staleSinceOf = (lists: readonly ObjectListState[]): number | null =>
   lists.flatMap(list => (list.state === 'known' ? (list.staleSince ?? []) : []))[0] ?? null
 
 export function watchRevisions(options: HelmViewOptions, query: Query): StreamSource<unknown, HelmRevisions> {

@@ -84,7 +84,7 @@ function getBindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace)
 /** Returns a memoized function that lists the namespaces a binding selects, or null if unknown. */
 export function createNamespaceResolver(
   namespaces: readonly CatalogNamespace[] | null,
-): (binding: CatalogBinding) => readonly string[] | null {
+): (binding: Pick<CatalogBinding, 'namespaces'>) => readonly string[] | null {
   const cache = new Map<string, readonly string[] | null>()
   return ({ namespaces: conditions }) => {
     if (conditions === null) return []

@@ -24,6 +24,7 @@ export const exemptStreams: Readonly<Record<string, readonly (keyof Contract)[]>
     'writes.historyVersion',
   ],
   'relays responses or their errors, without a verdict': [
+    'drift.sides',
     'explorer.catalog',
     'explorer.stream',
     'explorer.channel',

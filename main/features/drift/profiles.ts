@@ -1,0 +1,108 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import {
+  CrdSummaryWatch,
+  defineSummaryStore,
+  LiveView,
+  type SnapshotChecks,
+  type Sources,
+  type StreamFactory,
+  shareStream,
+  type ViewDependencies,
+} from '#main/cluster/live/index.ts'
+import { nameSelector } from '#main/cluster/watch/index.ts'
+import { runSliced } from '#main/platform/workers/runSliced.ts'
+import { getOrCreate, type Steps } from '#shared/async/index.ts'
+import { releaseSharedJson } from '#shared/drift/part.ts'
+import { buildProfile, createUnknownProfile, type Profile, reduceCrd } from '#shared/drift/profile.ts'
+import { type DriftQuery, type DriftSource, helmKind } from '#shared/drift/reader.ts'
+import { itemsOf, type KubeObject, type ObjectListState } from '#shared/kube/index.ts'
+
+export interface ProfileDependencies extends Omit<ViewDependencies, 'contexts'>, SnapshotChecks {
+  releaseReader(view: LiveView): (sources: Sources) => ObjectListState
+  maskSecret(secret: KubeObject): KubeObject
+}
+
+const crdStore = defineSummaryStore('objects', ({ object }) => object && reduceCrd(object))
+
+/** Above this number of parameters in a namespace, one watch of the namespace replaces the further ones. */
+const maxNamedWatches = 5
+
+let queue: Promise<unknown> = Promise.resolve()
+
+/** Runs one computation at a time, because the slices of 20 clusters would add up to a long pause. */
+export function runQueued<Result>(steps: Steps<Result>): Promise<Result> {
+  const result = queue.then(() => runSliced(steps))
+  queue = result.catch(() => undefined)
+  return result
+}
+
+/** Watches what drift compares in a cluster. All comparisons of the cluster share the result. */
+export function createProfileStreams(
+  deps: ProfileDependencies,
+): StreamFactory<unknown, { readonly profile: Profile }> {
+  return shareStream((api, notify) => {
+    const view = new LiveView({ ...deps, api, notify, debounceMs: 250 })
+    const crds = view.register(new CrdSummaryWatch(view, crdStore))
+    const readReleases = deps.releaseReader(view)
+    const maskedSecrets = new WeakMap<KubeObject, KubeObject>()
+    view.register({ close: api.session.state.subscribe(view.onChange) })
+    view.register({ close: releaseSharedJson })
+    let revision = 0
+    return view.start(async liveSources => {
+      const sources = deps.sourcesFor(api.context, crds.wrapSources(liveSources))
+      const readObjects = createObjectReader(sources)
+      const read = (query: DriftQuery): ObjectListState => {
+        if (query.group === helmKind.group && query.kind === helmKind.kind) return readReleases(sources)
+        const list = readObjects(query)
+        if (query.kind !== 'Secret' || list.state !== 'known') return list
+        return {
+          ...list,
+          items: list.items.map(item => getOrCreate(maskedSecrets, item, () => deps.maskSecret(item))),
+        }
+      }
+      const profile = await readProfile(api, { ...sources, read })
+      // A view publishes only if its JSON changes, and the JSON of a profile omits its maps.
+      return { profile, revision: revision++ }
+    })
+  })
+}
+
+async function readProfile(api: ApiClient, source: Omit<DriftSource, 'serverVersion'>): Promise<Profile> {
+  const { phase, reason, serverVersion = '', snapshotError } = api.session.state.get()
+  const { readAt, failures } = api.discovery.get()
+  // The watches stay open while the connection is down.
+  const profile = await runQueued(buildProfile({ ...source, serverVersion }))
+  const error =
+    (phase === 'ready' ? snapshotError : reason) ?? (readAt === 0 ? failures[0]?.error : undefined)
+  if (error !== undefined && error !== snapshotError) return createUnknownProfile(error.message)
+  if (phase !== 'ready' || readAt === 0) return createUnknownProfile('Connecting…', true)
+  return error
+    ? { ...profile, gaps: [...new Set([...profile.gaps, error.message])], getGap: () => error.message }
+    : profile
+}
+
+function createObjectReader(sources: Sources): (query: DriftQuery) => ObjectListState {
+  const namedWatches = new Map<string, Set<string>>()
+  return ({ group, version = '', kind, namespace = '', name = '', labelSelector = '' }) => {
+    const read = (fieldSelector: string): ObjectListState => {
+      const format = kind === 'Namespace' ? 'metadata' : 'objects'
+      const query = { namespace, labelSelector, fieldSelector, format, allowPartial: true } as const
+      const info =
+        version &&
+        sources.servedApis.resources.find(
+          item => item.kind === kind && item.group === group && item.version === version,
+        )
+      return info ? sources.read({ ...query, info }) : sources.readKind(group, kind, query)
+    }
+    if (name === '') return read('')
+    const names = getOrCreate(namedWatches, [group, kind, namespace].join('/'), () => new Set<string>())
+    if (kind === 'Secret' || names.size < maxNamedWatches) names.add(name)
+    const list = names.has(name) ? read(nameSelector(name)) : read('')
+    const items = itemsOf(list).filter(({ metadata }) => metadata.name === name)
+    if (list.state !== 'known') return list
+    // Finding the object is conclusive even if the list is partial.
+    return items.length > 0 && namespace !== ''
+      ? { state: 'known', items, staleSince: list.staleSince }
+      : { ...list, items }
+  }
+}

@@ -1,0 +1,96 @@
+/** Says in a few words how two versions of an object differ. */
+import { type Change, compare, listChanges } from '#shared/diff/index.ts'
+import { at, type Fields, formatPath, isScalar, textAt } from '#shared/kube/index.ts'
+import { pluralize, truncate } from '#shared/text/index.ts'
+import { describeCrds } from './crds.ts'
+import { defaultOf } from './normalize.ts'
+import { contentOf, type Part } from './part.ts'
+import { describeRbac } from './rbac.ts'
+
+export interface Description {
+  readonly summary: string
+  /** A hash of the changes, which stays the same if both clusters get the same unrelated update. */
+  readonly digest: string
+}
+
+const maxPhrases = 3
+const maxValueLength = 32
+const actionFields = /^(validationActions|enforcementAction|validationFailureAction|failureAction)$/
+
+const cache = new WeakMap<Part, Description & { readonly reference: Part; readonly referenceName: string }>()
+
+export function describeParts(reference: Part, part: Part, referenceName: string): Description {
+  const cached = cache.get(part)
+  if (cached?.reference === reference && cached.referenceName === referenceName) return cached
+  const [before, after] = [contentOf(reference), contentOf(part)]
+  const changes = listChanges(compare(before, after))
+  const { phrases, rest } = describeKind(part, before, after)
+  const isMasked = hasMaskedValues(part)
+  const otherChanges = rest[0] === before ? changes : listChanges(compare(...rest))
+  const all = [
+    ...new Set([...phrases, ...otherChanges.map(change => describeChange(change, referenceName, isMasked))]),
+  ]
+  const more = all.length > maxPhrases ? ` and ${all.length - maxPhrases} more` : ''
+  const summary = all.slice(0, maxPhrases).join(', ') + more || 'different content'
+  // Fingerprints of secret values change with every start, so only their paths count.
+  const digest = hashText(JSON.stringify([phrases, isMasked ? changes.map(({ path }) => path) : changes]))
+  cache.set(part, { summary, digest, reference, referenceName })
+  return { summary, digest }
+}
+
+export function hasMaskedValues({ link: { kind, ref } }: Part): boolean {
+  return kind === 'Secret' || (kind === 'HelmRelease' && ref === null)
+}
+
+function describeKind({ link }: Part, reference: Fields, content: Fields): ReturnType<typeof describeCrds> {
+  if (link.kind === 'CustomResourceDefinition') return describeCrds(reference, content)
+  if (link.ref?.resource.group === 'rbac.authorization.k8s.io') return describeRbac(reference, content)
+  if (link.ref !== null) return { phrases: [], rest: [reference, content] }
+  const [expected, actual] = [textAt(reference, 'version'), textAt(content, 'version')]
+  const valueCount = listChanges(compare(reference.values, content.values)).length
+  const toRest = ({ chart, status, appVersion }: Fields): Fields => ({
+    chart,
+    status,
+    ...(expected === actual && { appVersion }),
+  })
+  const phrases = [
+    expected === actual ? '' : `chart ${actual}, reference ${expected}`,
+    valueCount === 0 ? '' : pluralize(valueCount, 'value differs', 'values differ'),
+  ]
+  return { phrases: phrases.filter(Boolean), rest: [toRest(reference), toRest(content)] }
+}
+
+function describeChange(change: Change, referenceName: string, isMasked: boolean): string {
+  const last = change.path.at(-1)
+  const field = change.path.findLast(element => typeof element === 'string') ?? 'content'
+  if (change.kind === 'moved') return `different order of ${field}`
+  if (typeof last !== 'string') {
+    const item = formatPath([field, ...change.path.slice(-1)])
+    return { added: `extra ${item}`, removed: `lacks ${item}`, changed: `different ${item}` }[change.kind]
+  }
+  const [actual, expected] = ['after', 'before'].map(side =>
+    formatValue(at(change, side) ?? defaultOf(field)),
+  )
+  if (isMasked && change.path.length > 1) return `different ${field}`
+  if (actual === null || expected === null) return `different ${field}`
+  return `${actionFields.test(field) ? '' : `${field} `}${actual} here, ${expected} in ${referenceName}`
+}
+
+/** Null for a value that is too long or complex for a cell. */
+function formatValue(value: unknown): string | null {
+  if (value === undefined) return 'unset'
+  const items = Array.isArray(value) ? value : [value]
+  if (!items.every(isScalar)) return null
+  const text = items.join('+') || 'empty'
+  return text === truncate(text, maxValueLength) && !/\s/.test(text) ? text : null
+}
+
+/** Two FNV-1a hashes with different primes. It identifies a difference, and is not cryptographic. */
+export function hashText(text: string): string {
+  let [first, second] = [0x811c9dc5, 0x811c9dc5]
+  for (let index = 0; index < text.length; index++) {
+    first = Math.imul(first ^ text.charCodeAt(index), 0x01000193)
+    second = Math.imul(second ^ text.charCodeAt(index), 0x5bd1e995)
+  }
+  return [first, second].map(hash => (hash >>> 0).toString(16).padStart(8, '0')).join('')
+}

@@ -1,0 +1,126 @@
+import type { Steps } from '#shared/async/index.ts'
+import { apiVersionOf, type ContextId, compareNames, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { ClusterPair, type Comparison } from './compare.ts'
+import { hashText } from './describe.ts'
+import { contentOf, type Part } from './part.ts'
+import type { Profile } from './profile.ts'
+import type { Subject } from './subject.ts'
+import { driftCategories } from './table.ts'
+import type { DriftCell, DriftItem, DriftMatrix, DriftSides } from './types.ts'
+
+export interface Column {
+  readonly context: ContextId
+  readonly name: string
+  readonly profile: Profile
+  /** The fingerprints that the user marked as expected. */
+  readonly expected: readonly string[]
+}
+
+export interface MatrixOptions {
+  readonly includeSame: boolean
+  /** If set, objects in other namespaces are skipped. */
+  readonly namespace?: string | undefined
+}
+
+const sameCell: DriftCell = { state: 'same', differences: [], fingerprint: '', isExpected: false }
+
+/** The first column is the reference. */
+export function* buildMatrix(
+  columns: readonly Column[],
+  { includeSame, namespace }: MatrixOptions,
+): Steps<DriftMatrix> {
+  const [reference, ...others] = columns
+  const rows = new Map<string, Subject>()
+  for (const { profile } of columns) {
+    for (const [id, subject] of profile.subjects) {
+      const { link } = subject.part
+      const owner = subject.category === 'podSecurity' ? link.name : link.namespace
+      const isSelected = !namespace || owner === '' || owner === namespace
+      if (isSelected && !subject.hasNoEffect && !rows.has(id)) rows.set(id, subject)
+    }
+    yield
+  }
+  const pairs = others.flatMap(({ profile, expected }) =>
+    reference
+      ? { pair: new ClusterPair(reference.profile, profile, reference.name), expected: new Set(expected) }
+      : [],
+  )
+  const items: DriftItem[] = []
+  let sameCount = 0
+  for (const [id, subject] of rows) {
+    const cells: DriftCell[] = []
+    for (const { pair, expected } of pairs) {
+      cells.push(toCell(id, pair.compare(id, subject), expected))
+      yield
+    }
+    const isSame = cells.every(cell => cell === sameCell)
+    if (isSame) sameCount++
+    if (!isSame || includeSame)
+      items.push({ id, category: subject.category, object: subject.part.link, cells })
+  }
+  const order = Object.keys(driftCategories)
+  items.sort(
+    (a, b) =>
+      order.indexOf(a.category) - order.indexOf(b.category) ||
+      compareNames(a.object.name, b.object.name) ||
+      compareNames(a.id, b.id),
+  )
+  const isLoading = columns.some(({ profile }) => profile.isLoading)
+  return { isLoading, items, sameCount, incomplete: listGaps(columns, isLoading ? [] : items) }
+}
+
+/** What each cluster could not read, followed by any other reason for an unknown cell. */
+function listGaps(columns: readonly Column[], items: readonly DriftItem[]): DriftMatrix['incomplete'] {
+  const gaps = columns.flatMap(({ context, profile }) =>
+    profile.isLoading ? [] : profile.gaps.map(message => ({ context, message })),
+  )
+  const otherGaps = columns.slice(1).flatMap(({ context }, index) => {
+    const reasons = items.flatMap(({ cells }) =>
+      cells[index]?.state === 'unknown' ? cells[index].differences : [],
+    )
+    return [...new Set(reasons.map(({ summary }) => summary))]
+      .filter(summary => !gaps.some(({ message }) => summary.endsWith(message)))
+      .map(message => ({ context, message }))
+  })
+  return [...gaps, ...otherGaps]
+}
+
+function toCell(id: string, { state, differences }: Comparison, expected: ReadonlySet<string>): DriftCell {
+  if (state === 'same') return sameCell
+  const fingerprint =
+    state === 'unknown' ? '' : hashText([id, ...differences.map(({ digest }) => digest).sort()].join('\n'))
+  return {
+    state,
+    differences: differences.map(({ summary, part, reference }) => ({
+      summary,
+      object: part?.link ?? null,
+      reference: reference?.link ?? null,
+    })),
+    fingerprint,
+    isExpected: fingerprint !== '' && expected.has(fingerprint),
+  }
+}
+
+/** The compared fields of each object that differs in one cell. */
+export function getSides(id: string, reference: Column, { profile }: Column): readonly DriftSides[] {
+  const [expected, actual] = [reference.profile.subjects.get(id), profile.subjects.get(id)]
+  const example = expected ?? actual
+  if (example === undefined) return []
+  const { state, differences } = new ClusterPair(reference.profile, profile, reference.name).compare(
+    id,
+    example,
+  )
+  const pairs =
+    state === 'same' ? [{ reference: expected?.part ?? null, part: actual?.part ?? null }] : differences
+  return pairs.map(({ reference, part }) => ({
+    reference: reference && toObject(reference),
+    object: part && toObject(part),
+  }))
+}
+
+function toObject(part: Part): KubeObject {
+  const { kind, namespace, name, ref } = part.link
+  const content = contentOf(part)
+  const metadata = { ...fieldsOf(content.metadata), name, ...(namespace && { namespace }) }
+  return { ...content, apiVersion: ref === null ? '' : apiVersionOf(ref.resource), kind, metadata }
+}

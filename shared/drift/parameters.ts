@@ -1,0 +1,88 @@
+import { buildParamQuery } from '#shared/admission/model/params.ts'
+import { readBinding, readPolicy } from '#shared/admission/model/policies.ts'
+import { formatSelectorQuery } from '#shared/admission/model/selectors.ts'
+import { getOrCreate } from '#shared/async/index.ts'
+import { at, type Fields, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { normalizeParameter } from './normalize.ts'
+import type { Part } from './part.ts'
+import type { DriftQuery, DriftReader } from './reader.ts'
+import { type RelatedParts, type Subject, subjectId } from './subject.ts'
+
+type ParameterQuery = DriftQuery & { readonly isPerNamespace?: boolean }
+
+/** Where a binding finds its parameters. `policy` and `binding` are the two specs. */
+export function findParameterQueries(
+  reader: DriftReader,
+  policy: unknown,
+  binding: unknown,
+): readonly ParameterQuery[] {
+  const [paramKind, paramRef] = [at(policy, 'paramKind'), at(binding, 'paramRef')]
+  if (!paramKind || !paramRef) return []
+  const object = { apiVersion: '', kind: '', metadata: { name: '' }, spec: { paramKind, paramRef } }
+  const parsed = readPolicy(object)
+  const query = buildParamQuery(parsed, readBinding(object), reader.source.servedApis.resources)
+  if (query.type === 'kindNotServed')
+    return [{ ...parseApiVersion(query.kind.apiVersion), kind: query.kind.kind }]
+  if (query.type !== 'lookup') return []
+  const {
+    resource: { group, version, kind },
+    namespace,
+    name,
+    selector,
+    perNamespace,
+  } = query
+  const labelSelector = (selector && formatSelectorQuery(selector)) ?? ''
+  return [{ group, version, kind, namespace, name, labelSelector, isPerNamespace: perNamespace }]
+}
+
+/** The parameters of Kyverno's CEL rules, and the ConfigMaps that its rules load by a fixed name. */
+export function findKyvernoQueries(reader: DriftReader, { spec }: KubeObject): readonly ParameterQuery[] {
+  return listAt(spec, 'rules').flatMap(rule => [
+    ...findParameterQueries(reader, at(rule, 'validate', 'cel'), at(rule, 'validate', 'cel')),
+    ...listAt(rule, 'context').flatMap(entry => {
+      const [namespace, name] = [
+        textAt(entry, 'configMap', 'namespace') || 'default',
+        textAt(entry, 'configMap', 'name'),
+      ]
+      if (name === '' || name.includes('{{')) return []
+      const isPerNamespace = namespace.includes('{{')
+      return {
+        group: '',
+        kind: 'ConfigMap',
+        namespace: isPerNamespace ? '' : namespace,
+        name,
+        isPerNamespace,
+      }
+    }),
+  ])
+}
+
+/** One function for each set of used fields, because parts are cached by function. */
+const normalizers = new Map<string, (object: KubeObject) => Fields>()
+
+export function readParameters(
+  reader: DriftReader,
+  policy: Part,
+  queries: readonly ParameterQuery[],
+): Subject['related'] {
+  if (queries.length === 0) return {}
+  const usedFields = ['metadata', 'status'].filter(field =>
+    new RegExp(`params\\W{1,4}${field}`).test(policy.json),
+  )
+  const normalize = getOrCreate(
+    normalizers,
+    usedFields.join(),
+    () => object => normalizeParameter(object, usedFields),
+  )
+  const read = (isPerNamespace: boolean): RelatedParts => {
+    const lists = queries
+      .filter(query => Boolean(query.isPerNamespace) === isPerNamespace)
+      .map(query => reader.list(query))
+    const parts = lists.flatMap(({ items }) => items.map(object => reader.toPart(object, normalize)))
+    return {
+      parts: [...new Map(parts.map(part => [subjectId(part), part])).values()],
+      gap: lists.find(({ gap }) => gap)?.gap ?? '',
+    }
+  }
+  return { parameter: read(false), 'namespace parameter': read(true) }
+}

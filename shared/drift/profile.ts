@@ -1,0 +1,142 @@
+/** Reads everything that drift compares in one cluster. */
+import { readSelector, selectorMatches } from '#shared/admission/model/selectors.ts'
+import { formatLevel, labelPrefix, readPolicy } from '#shared/apiserver/plugins/podSecurity/levels.ts'
+import { mapSteps, type Steps } from '#shared/async/index.ts'
+import type { GroupKind } from '#shared/kinds/index.ts'
+import { type Fields, fieldsOf, identityOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { toCatalogNamespace } from '#shared/policy/catalog/catalog.ts'
+import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
+import { normalizeCrd } from './crds.ts'
+import { type Part, toSharedJson } from './part.ts'
+import { readAdmissionSubjects } from './policies.ts'
+import { isUneditedDefault, normalizeRole, normalizeRoleBinding } from './rbac.ts'
+import { crdKind, DriftReader, type DriftSource, helmKind } from './reader.ts'
+import { type Subject, subjectId } from './subject.ts'
+
+export interface Profile {
+  readonly isLoading: boolean
+  readonly serverVersion: string
+  readonly subjects: ReadonlyMap<string, Subject>
+  /** The labels of each namespace. */
+  readonly namespaces: ReadonlyMap<string, Part>
+  readonly resolveNamespaces: ReturnType<typeof createNamespaceResolver>
+  /** What could not be read. */
+  readonly gaps: readonly string[]
+  /** Why an object of a kind may exist although it is not in `subjects`. Empty if it does not. */
+  getGap(kind: GroupKind): string
+}
+
+export const namespaceKind: GroupKind = { group: '', kind: 'Namespace' }
+const rbacGroup = 'rbac.authorization.k8s.io'
+
+/** The profile of a cluster that cannot be read at all. */
+export function createUnknownProfile(reason: string, isLoading = false): Profile {
+  const empty = {
+    subjects: new Map(),
+    namespaces: new Map(),
+    resolveNamespaces: createNamespaceResolver(null),
+  }
+  return { ...empty, isLoading, serverVersion: '', gaps: [reason], getGap: () => reason }
+}
+
+/** Keeps only the comparable text of a CRD, which can be a megabyte. */
+export function reduceCrd(crd: KubeObject): KubeObject {
+  const { name, creationTimestamp } = crd.metadata
+  const metadata = { name, ...(creationTimestamp && { creationTimestamp }) }
+  return {
+    apiVersion: `${crdKind.group}/v1`,
+    kind: crdKind.kind,
+    metadata,
+    json: toSharedJson(normalizeCrd(crd)),
+  }
+}
+
+const toReducedJson = (crd: KubeObject): string => textAt(crd, 'json')
+const toReleaseContent = ({ spec }: KubeObject): Fields => fieldsOf(spec)
+const toLabels = (object: KubeObject): Fields => ({ metadata: { labels: identityOf(object).labels } })
+
+function toPodSecurityLabels(namespace: KubeObject): Fields {
+  const policy = readPolicy(identityOf(namespace).labels)
+  const modes = (['enforce', 'warn', 'audit'] as const).filter(
+    // An explicit `privileged` overrides the cluster's default level, which cannot be read.
+    mode =>
+      policy[mode].level !== 'privileged' ||
+      textAt(namespace, 'metadata', 'labels', labelPrefix + mode) !== '',
+  )
+  return Object.fromEntries(modes.map(mode => [mode, formatLevel(policy[mode]).replace(/:latest$/, '')]))
+}
+
+export function* buildProfile(source: DriftSource): Steps<Profile> {
+  const reader = new DriftReader(source)
+  const namespaces = reader.list(namespaceKind).items
+  const subjects = [
+    ...(yield* mapSteps(
+      reader.list(crdKind).items,
+      (crd): Subject => ({ category: 'crd', part: reader.toPart(crd, toReducedJson) }),
+    )),
+    ...(yield* readAdmissionSubjects(reader)),
+    ...(yield* mapSteps(namespaces, (namespace): Subject => {
+      const part = reader.toPart(namespace, toPodSecurityLabels)
+      return { category: 'podSecurity', part, hasNoEffect: part.json === '{}' }
+    })),
+    ...(yield* mapSteps(reader.list(helmKind).items, (release): Subject => {
+      const [part, error] = [reader.toPart(release, toReleaseContent), textAt(release, 'error')]
+      if (error !== '') reader.gaps.set(error, error)
+      reader.isLoading ||= release.spec === undefined && error === ''
+      return {
+        category: 'helm',
+        part,
+        ...(release.spec === undefined && { error: error || 'Loading the release…' }),
+      }
+    })),
+    ...(yield* readRbacSubjects(reader)),
+  ]
+  const labels = yield* mapSteps(
+    namespaces,
+    object => [object.metadata.name, reader.toPart(object, toLabels)] as const,
+  )
+  return {
+    isLoading: reader.isLoading,
+    serverVersion: source.serverVersion,
+    subjects: new Map(yield* mapSteps(subjects, subject => [subjectId(subject.part), subject] as const)),
+    namespaces: new Map(labels),
+    resolveNamespaces: createNamespaceResolver(namespaces.map(toCatalogNamespace)),
+    gaps: [...new Set(reader.gaps.values())],
+    getGap: kind => reader.getGap(kind),
+  }
+}
+
+function* readRbacSubjects(reader: DriftReader): Steps<readonly Subject[]> {
+  const roles = reader.list({ group: rbacGroup, kind: 'ClusterRole' }).items
+  const selectors = roles.flatMap(role =>
+    listAt(role, 'aggregationRule', 'clusterRoleSelectors').map(selector => ({
+      role,
+      selector: readSelector(selector),
+    })),
+  )
+  const roleSubjects = yield* mapSteps(roles, (role): Subject => {
+    const { labels } = identityOf(role)
+    const aggregators = selectors.filter(
+      entry => entry.role !== role && selectorMatches(entry.selector, labels),
+    )
+    return {
+      category: 'rbac',
+      part: reader.toPart(role, normalizeRole),
+      isReleaseDefault: isUneditedDefault(role),
+      aggregation: {
+        roles: aggregators.map(entry => subjectId(reader.toPart(entry.role, normalizeRole))),
+        labels: reader.toPart(role, toLabels),
+      },
+    }
+  })
+  const bindings = reader.list({ group: rbacGroup, kind: 'ClusterRoleBinding' }).items
+  const bindingSubjects = yield* mapSteps(
+    bindings,
+    (binding): Subject => ({
+      category: 'rbac',
+      part: reader.toPart(binding, normalizeRoleBinding),
+      isReleaseDefault: isUneditedDefault(binding),
+    }),
+  )
+  return [...roleSubjects, ...bindingSubjects]
+}

@@ -1,0 +1,43 @@
+import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import type { Part } from './part.ts'
+import type { DriftCategory } from './types.ts'
+
+/** The objects of one role that belong to a policy. */
+export interface RelatedParts {
+  readonly parts: readonly Part[]
+  /** Why there may be more. Empty if the list is complete. */
+  readonly gap: string
+}
+
+export type RelatedRole = 'binding' | 'constraint' | 'exception' | 'parameter' | 'namespace parameter'
+
+/** Where a policy or webhook applies. */
+export interface Scope {
+  /** For example `Deny`. */
+  readonly actions: readonly string[]
+  readonly namespaces: readonly NamespaceCondition[]
+}
+
+/** Everything that decides the effect of one row of the matrix, in one cluster. */
+export interface Subject {
+  readonly category: DriftCategory
+  readonly part: Part
+  readonly related?: Partial<Record<RelatedRole, RelatedParts>>
+  readonly scopes?: readonly Scope[]
+  /** The engine's configuration and webhooks, which can narrow `scopes`. */
+  readonly settings?: readonly Part[]
+  /** Why `scopes` is unknown. */
+  readonly scopeGap?: string
+  /** Why the object itself could not be read. */
+  readonly error?: string
+  /** Having the object is the same as not having it, as for a namespace without Pod Security labels. */
+  readonly hasNoEffect?: boolean
+  /** A default of the Kubernetes release. Null if it is unknown whether the object was edited. */
+  readonly isReleaseDefault?: boolean | null
+  /** For a ClusterRole: the IDs of the aggregated roles that include it, and its labels. */
+  readonly aggregation?: { readonly roles: readonly string[]; readonly labels: Part }
+}
+
+export function subjectId({ link: { kind, namespace, name, ref } }: Part): string {
+  return [ref?.resource.group ?? '', kind, namespace, name].join('/')
+}
