@@ -116,6 +116,11 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...views,
       ...upgrade.handlers,
       ...createMultiClusterHandlers(services, helm, { ...views, ...upgrade.handlers }),
+      ...createPromotionHandlers({
+        ...services,
+        views,
+        openDraft: writeServices.handlers['writes.openDraft'],
+      }),
       ...createPlanImpactHandlers(services, writeServices.writes, upgrade),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),
@@ -200,7 +205,6 @@ function createMultiClusterHandlers(
   return {
     ...drift,
     ...createClusterHandlers(deps),
-    ...createPromotionHandlers(deps),
     ...createReportHandlers({ ...deps, views: { ...views, ...drift } }),
   }
 }

@@ -16,6 +16,8 @@ const writeMethodSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('create') }),
   /** A PUT with the resourceVersion from the manifest, or else the one the edit was merged onto. */
   z.strictObject({ type: z.literal('replace') }),
+  /** Creates or replaces the object, but keeps the live fields that belong to its cluster, such as finalizers. */
+  z.strictObject({ type: z.literal('overwrite') }),
   /** The text is a patch for the draft's object. */
   z.strictObject({ type: z.literal('patch'), patchType: z.enum(['json', 'merge', 'strategic']) }),
 ])
@@ -23,7 +25,7 @@ export type WriteMethod = z.infer<typeof writeMethodSchema>
 
 /** Write options, saved with the draft because they determine if its text is a patch or an object. */
 const draftChoicesSchema = z.strictObject({
-  name: z.enum(['apply', 'create', 'replace', 'json', 'merge', 'strategic']), // The method or patch type.
+  name: z.enum(['apply', 'create', 'replace', 'overwrite', 'json', 'merge', 'strategic']), // The method or patch type.
   fieldValidation: z.enum(['Strict', 'Warn', 'Ignore']),
   /** The default for namespaced objects that specify none. If empty, uses the context's namespace. */
   namespace: z.string().max(253),
@@ -203,6 +205,8 @@ export interface Draft extends DraftSummary {
   readonly originalText: string | null
   /** Null until the user chooses write options. */
   readonly choices: DraftChoices | null
+  /** Warnings from when the draft was created, such as objects that were left out. */
+  readonly notes: readonly string[]
   /** The draft's file name. */
   readonly file: string
   readonly isSending: boolean
@@ -271,6 +275,7 @@ export const writes = {
       text: text.optional(),
       title: z.string().max(300).optional(),
       choices: draftChoicesSchema.optional(),
+      notes: z.array(z.string().max(5000)).max(10_000).optional(),
     }),
   ),
   /**

@@ -25,5 +25,7 @@ export function readEngineState(sources: Sources): {
   for (const group of sources.servedApis.failedGroups)
     if (/(kyverno\.io|gatekeeper\.sh)$/.test(group))
       loadStates.push(toSourceLoadState(group, sources.readKind(group, '')))
+  // Two API groups have the kind PolicyException, and the catalog keeps the last state of each kind.
+  loadStates.sort((a, b) => Number(a.state !== 'live') - Number(b.state !== 'live'))
   return { state: readEngines({ servedApis: sources.servedApis, objects: readObjects }), loadStates }
 }

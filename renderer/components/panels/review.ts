@@ -37,6 +37,14 @@ export function useSelectedRunId(): string | null {
   return useReviewStore(state => state.run)
 }
 
+/** The drafts whose editor starts the review as soon as it opens. */
+export const draftsToReview = new Set<string>()
+
+export function reviewDraft(context: ContextId, id: string): void {
+  draftsToReview.add(id)
+  navigate(urlFor.edit(context, id))
+}
+
 export interface OpenEditorOptions {
   readonly context: ContextId
   /** Null for free-form text, which may contain several documents. */

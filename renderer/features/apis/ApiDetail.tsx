@@ -5,6 +5,7 @@ import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ReviewCrdButton } from '#renderer/components/view/ReviewCrdButton.tsx'
 import { Status } from '#renderer/components/view/Status.tsx'
+import { TryInClusterButton } from '#renderer/components/view/TryInClusterButton.tsx'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
@@ -62,7 +63,10 @@ export function ApiDetail({ context, row }: RowProps): ReactNode {
   ]
   return (
     <section className={styles.detail} aria-label="API details">
-      <DefinitionList items={items.filter(({ description }) => description)} />
+      <div className={styles.summary}>
+        <DefinitionList items={items.filter(({ description }) => description)} />
+        <TryInClusterButton context={context} object={entry.ref} />
+      </div>
       {findings.map(finding => (
         <div key={finding.key} className="text-line">
           <a href={urlFor.findings(context, finding.key)}>

@@ -1,4 +1,3 @@
-import { useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { Button, ContextName, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
@@ -9,6 +8,9 @@ import styles from './Writes.module.css'
 
 export interface EditFooterProps extends EditorProps {
   readonly onReview: () => void
+  /** Whether the dialog that saves the draft as a file is open. */
+  readonly isSaving: boolean
+  readonly onSavingChange: (isSaving: boolean) => void
 }
 
 /** Shows a draft's target context and actions. */
@@ -17,9 +19,10 @@ export function EditFooter({
   draftState: { draft, text, baseText },
   planner,
   onReview,
+  isSaving,
+  onSavingChange,
 }: EditFooterProps) {
   const entry = useContextEntry(context)
-  const [isSaveDialogOpen, setSaveDialogOpen] = useState(false)
   if (draft === null) return null
   const { isBusy } = planner
   const isDisabled = draft.isSending || text.trim() === ''
@@ -30,7 +33,7 @@ export function EditFooter({
         Context: <ContextName entry={entry} />
       </span>
       <span className="spacer" />
-      <Button variant="quiet" onPress={() => setSaveDialogOpen(true)}>
+      <Button variant="quiet" onPress={() => onSavingChange(true)}>
         Save as file…
       </Button>
       <DiscardButton draft={draft} isUntouched={draft.ref === null ? text === '' : text === baseText} />
@@ -49,11 +52,11 @@ export function EditFooter({
       >
         Review…
       </Button>
-      {isSaveDialogOpen && (
+      {isSaving && (
         <SaveToFolderDialog
           title={`Save ${draft.file}`}
           {...createSaveProps(folder => engine.call('writes.saveFile', { id: draft.id, text, folder }))}
-          onClose={() => setSaveDialogOpen(false)}
+          onClose={() => onSavingChange(false)}
         />
       )}
     </footer>

@@ -33,6 +33,15 @@ export function EditNotices({ liveMerge, ...editor }: EditorProps & { readonly l
       {draft?.liveState === 'failed' && (
         <Banner tone="bad">{`Could not load the live object: ${draft.liveError?.message ?? ''}`}</Banner>
       )}
+      {draft !== null && draft.notes.length > 0 && (
+        <section className="notice-list" aria-label="Draft notes">
+          {draft.notes.map(note => (
+            <Banner key={note} tone="warning">
+              {note}
+            </Banner>
+          ))}
+        </section>
+      )}
       {error !== null && <Banner tone="bad">{error}</Banner>}
       {liveMerge.error !== null && (
         <Banner tone="bad">{`Could not merge live changes: ${liveMerge.error}`}</Banner>

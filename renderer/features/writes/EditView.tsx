@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
+import { draftsToReview } from '#renderer/components/panels/review.ts'
 import {
   announce,
   announceError,
@@ -65,7 +66,8 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const isMergePaused =
     planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || validationMode === 'patch'
   const liveMerge = useLiveMerge(draftState, editorRef, isMergePaused)
-  const { review, conflictsRef } = useReviewFlow(planner, setReviewPlan)
+  const { review, conflictsRef } = useReviewFlow(planner, draft?.id ?? '', setReviewPlan)
+  const [isSaving, setIsSaving] = useState(false)
   const recreate = useRecreate(plan, () => review('create'))
   const isSending = draft?.isSending === true
   const updateStatus = (): void => void planner.planStatus().then(setReviewPlan, announceError)
@@ -126,16 +128,21 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
         showObjectNames={draft?.ref === null}
         onResolve={planner.resolveConflicts}
       />
-      <EditFooter {...editorProps} onReview={review} />
+      <EditFooter {...editorProps} onReview={review} isSaving={isSaving} onSavingChange={setIsSaving} />
       {reviewPlan !== null && (
-        <PlanReview plan={reviewPlan} onSent={planner.clearPlan} onClose={() => setReviewPlan(null)} />
+        <PlanReview
+          plan={reviewPlan}
+          onSent={planner.clearPlan}
+          onSave={() => setIsSaving(true)}
+          onClose={() => setReviewPlan(null)}
+        />
       )}
     </div>
   )
 }
 
 /** Runs a dry run, then focuses any unresolved conflicts or opens the review. */
-function useReviewFlow(planner: Planner, onReview: (plan: Plan) => void) {
+function useReviewFlow(planner: Planner, draftId: string, onReview: (plan: Plan) => void) {
   const conflictsRef = useRef<HTMLElement>(null)
   // The list may not be rendered yet when the plan arrives, so an effect moves the focus.
   const [focusRequestCount, setFocusRequestCount] = useState(0)
@@ -150,6 +157,9 @@ function useReviewFlow(planner: Planner, onReview: (plan: Plan) => void) {
     else if (plan.canSend || plan.isReadOnly) onReview(plan)
     else announce(describeUnsendablePlan(plan))
   }
+  useEffect(() => {
+    if (draftsToReview.delete(draftId)) void review()
+  })
   return { review, conflictsRef }
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { showRun } from '#renderer/components/panels/review.ts'
 import {
   Banner,
@@ -22,10 +22,12 @@ export interface PlanReviewProps {
   readonly onClose: () => void
   /** Called with the run ID after the plan is sent. */
   readonly onSent?: (run: string) => void
+  /** Saves the manifest instead of applying it. The review closes first. */
+  readonly onSave?: () => void
 }
 
 /** Shows a plan's dry run results for confirmation. This is the only place that sends a plan. */
-export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
+export function PlanReview({ plan, onClose, onSent, onSave }: PlanReviewProps) {
   const contextEntry = useContextEntry(plan.context)
   const [confirmation, setConfirmation] = useState('')
   const [selected, setSelected] = useState<ReadonlySet<number>>(() => new Set(getSendableSteps(plan.steps)))
@@ -75,6 +77,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
             <span className={styles.stripe} />
             Context: <ContextName entry={contextEntry} />
           </span>
+          {onSave && <SaveButton onClose={onClose} onSave={onSave} />}
           <Button onPress={onClose}>Cancel</Button>
         </>
       }
@@ -116,5 +119,17 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
         />
       )}
     </Dialog>
+  )
+}
+
+function SaveButton({ onClose, onSave }: Required<Pick<PlanReviewProps, 'onClose' | 'onSave'>>): ReactNode {
+  const save = (): void => {
+    onClose()
+    onSave()
+  }
+  return (
+    <Button variant="quiet" onPress={save}>
+      Save as file…
+    </Button>
   )
 }

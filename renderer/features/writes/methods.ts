@@ -15,6 +15,11 @@ const objectMethods: readonly Option[] = [
   },
   { id: 'create', label: 'create', detail: 'Fails if the object already exists.' },
   { id: 'replace', label: 'replace', detail: 'Replaces the whole object, ignoring field ownership.' },
+  {
+    id: 'overwrite',
+    label: 'overwrite',
+    detail: 'Creates or replaces. Keeps owners, finalizers and CA bundles.',
+  },
 ]
 const patchMethods: readonly Option[] = [
   {
@@ -34,7 +39,7 @@ const patchMethods: readonly Option[] = [
 export function getValidationMode(name: ApplyMethodName, objectExists: boolean): ValidationMode {
   // When editing an existing object, fields missing from the text are removed.
   if (name === 'apply') return objectExists ? 'full' : 'partial'
-  return name === 'create' || name === 'replace' ? 'full' : 'patch'
+  return name === 'create' || name === 'replace' || name === 'overwrite' ? 'full' : 'patch'
 }
 
 /** Patch methods require an existing object. */
@@ -48,5 +53,7 @@ export function getMethodOptions(objectExists: boolean): readonly Option[] {
  */
 export function toWriteMethod(name: ApplyMethodName): WriteMethod {
   if (name === 'apply') return { type: 'apply', manager: 'gatehouse', force: true }
-  return name === 'create' || name === 'replace' ? { type: name } : { type: 'patch', patchType: name }
+  return name === 'create' || name === 'replace' || name === 'overwrite'
+    ? { type: name }
+    : { type: 'patch', patchType: name }
 }

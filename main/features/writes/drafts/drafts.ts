@@ -10,7 +10,7 @@ import { type OpenDraft, toDraft, toDraftSummary, toEditableYaml } from './draft
 import { findSecretHints } from './secret.ts'
 import { type DraftMetadata, DraftStorage, type PendingRequest } from './storage.ts'
 
-interface OpenDraftParams extends Pick<DraftMetadata, 'source' | 'choices'> {
+interface OpenDraftParams extends Pick<DraftMetadata, 'source' | 'choices' | 'notes'> {
   readonly context: ContextId
   readonly ref: ObjectRef | null
   readonly text?: string | undefined
@@ -184,7 +184,7 @@ export class Drafts {
   }
 
   async #create(
-    { context, ref, text, title, source, choices }: OpenDraftParams,
+    { context, ref, text, title, source, choices, notes }: OpenDraftParams,
     signal: AbortSignal,
   ): Promise<{ readonly id: string }> {
     if (this.#drafts.size >= maxDrafts)
@@ -206,7 +206,7 @@ export class Drafts {
     const initialText = object === null ? '' : toEditableYaml(object)
     const kind = object?.kind ?? ''
     const metadata: DraftMetadata = {
-      ...{ id: randomUUID(), context, ref, kind, source, choices, state: 'open', pending: [] },
+      ...{ id: randomUUID(), context, ref, kind, source, choices, notes, state: 'open', pending: [] },
       title: title ?? (ref === null ? 'Manifest' : formatObjectName(kind, ref)),
       originalText: initialText === '' ? (text ?? '') : initialText,
       base: object === null ? null : withoutManagedFields(object),

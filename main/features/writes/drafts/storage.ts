@@ -28,6 +28,7 @@ export interface DraftMetadata {
   /** The text before any edits. */
   readonly originalText: string
   readonly choices?: DraftChoices | undefined
+  readonly notes?: readonly string[] | undefined
   /** Set if the draft was opened from a single file. */
   readonly source?: { readonly name: string; readonly encoding: FileEncoding } | undefined
   /** The object that the draft was opened from or last rebased on, without managedFields. */

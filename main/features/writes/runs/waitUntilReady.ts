@@ -1,6 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
+import { constraintGroup } from '#shared/kinds/index.ts'
 import { fieldsOf, hasCondition, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { parseRequestBody, parseRequestPath } from '../plan/request.ts'
 import type { PlannedRequest } from '../types.ts'
@@ -10,7 +11,7 @@ const pollIntervalMs = 300
 const timeoutMs = 60_000
 
 /**
- * Waits until a written CRD is served or a Namespace is active.
+ * Waits until a written CRD or ConstraintTemplate is served, or a Namespace is active.
  * @throws AppError `NotReady` on timeout, or `cancelled`
  */
 export async function waitUntilReady(
@@ -23,7 +24,7 @@ export async function waitUntilReady(
   const { ref, kind, method } = request
   const target = parseRequestPath(request)
   if (ref === null || method === 'DELETE' || target?.subresource !== '') return
-  if (kind !== 'CustomResourceDefinition' && kind !== 'Namespace') return
+  if (!['CustomResourceDefinition', 'ConstraintTemplate', 'Namespace'].includes(kind)) return
   const startedAt = clock.elapsed()
   for (;;) {
     const object = await api.get(ref, signal)
@@ -46,8 +47,12 @@ function getNamespaceWaitReason({ status, metadata }: KubeObject): string | null
 }
 
 async function getCrdWaitReason(api: ApiClient, crd: KubeObject, request: PlannedRequest) {
-  if (!hasCondition(crd, 'Established')) return `Waiting for CRD ${crd.metadata.name} to be established.`
-  const { group, names } = fieldsOf(parseRequestBody(request)?.spec)
+  const isTemplate = request.kind === 'ConstraintTemplate'
+  if (!isTemplate && !hasCondition(crd, 'Established'))
+    return `Waiting for CRD ${crd.metadata.name} to be established.`
+  const { group, names } = isTemplate
+    ? { group: constraintGroup, names: { plural: crd.metadata.name } }
+    : fieldsOf(parseRequestBody(request)?.spec)
   if (!isMapping(names)) return null
   const isServed = (): boolean =>
     api.discovery.get().resources.some(info => info.group === group && info.resource === names.plural)

@@ -1,3 +1,4 @@
+import { constraintGroup } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { valueAt } from '../plan/fields.ts'
 import type { ResolvedKind } from './resolve.ts'
@@ -15,7 +16,7 @@ export interface OrderedObject {
 const installOrder = [
   ...['Namespace', 'CustomResourceDefinition', 'PriorityClass', 'StorageClass', 'ServiceAccount', 'Secret'],
   ...['ConfigMap', 'PersistentVolume', 'PersistentVolumeClaim', 'ClusterRole', 'ClusterRoleBinding', 'Role'],
-  ...['RoleBinding', 'RuntimeClass', 'Service'],
+  ...['RoleBinding', 'RuntimeClass', 'Service', 'ConstraintTemplate'],
 ]
 /** Applied last, because they reject requests until their backends exist. */
 const installLastPattern =
@@ -38,6 +39,7 @@ export function getDependencyKeys({ object, ref, resolved }: OrderedObject): rea
   const roleKind = field('roleRef', 'kind')
   return [
     `CustomResourceDefinition//${resolved?.resource}.${resolved?.group}`,
+    ...(resolved?.group === constraintGroup ? [`ConstraintTemplate//${resolved.resource}`] : []),
     `ServiceAccount/${ref?.namespace}/${field('spec', 'serviceAccountName')}`,
     `PriorityClass//${field('spec', 'priorityClassName')}`,
     `RuntimeClass//${field('spec', 'runtimeClassName')}`,

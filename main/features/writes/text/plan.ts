@@ -135,8 +135,16 @@ async function buildPlanInput(
     requests,
     getConsequences: getManifestConsequences,
     previewPods: true,
-    // Skip the rename check on a partial retry, which may exclude the opened object.
-    consequences: items.length === parsed.objects.length ? getRenameWarnings(draftMetadata, items) : [],
+    consequences: [
+      ...(draftMetadata?.notes ?? []).map(text => ({
+        severity: 'warning' as const,
+        text,
+        refs: [],
+        total: 0,
+      })),
+      // Skip the rename check on a partial retry, which may exclude the opened object.
+      ...(items.length === parsed.objects.length ? getRenameWarnings(draftMetadata, items) : []),
+    ],
     replan: (retryIds, replanSignal) =>
       buildPlanInput(services, params, draftMetadata, retryIds, replanSignal),
   }
@@ -158,6 +166,7 @@ const titleFormatters = {
   apply: (subject: string, context: string): string => `Apply ${subject} to ${context}`,
   create: (subject: string, context: string): string => `Create ${subject} in ${context}`,
   replace: (subject: string, context: string): string => `Replace ${subject} in ${context}`,
+  overwrite: (subject: string, context: string): string => `Apply ${subject} to ${context}`,
   status: (subject: string, context: string): string => `Update status of ${subject} in ${context}`,
 }
 

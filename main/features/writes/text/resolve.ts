@@ -1,11 +1,13 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
+import { constraintGroup } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,
   isMapping,
   type KubeObject,
   parseApiVersion,
   type Resource,
+  textAt,
 } from '#shared/kube/index.ts'
 import type { LocatedObject } from './documents.ts'
 
@@ -41,6 +43,12 @@ function collectCrdKinds(objects: readonly LocatedObject[]): ReadonlyMap<string,
   const kinds = new Map<string, ResolvedKind>()
   for (const [crdIndex, { object }] of objects.entries()) {
     const { spec } = object
+    if (object.kind === 'ConstraintTemplate') {
+      // Gatekeeper creates a cluster-scoped CRD for each template. Source: frameworks, constraint/pkg/client/crds.
+      const kind = textAt(spec, 'crd', 'spec', 'names', 'kind')
+      const resource = { group: constraintGroup, version: 'v1beta1', resource: kind.toLowerCase() }
+      kinds.set(`${apiVersionOf(resource)}/${kind}`, { ...resource, isNamespaced: false, crdIndex })
+    }
     if (object.kind !== 'CustomResourceDefinition' || !isMapping(spec) || !isMapping(spec.names)) continue
     const { kind, plural } = spec.names
     const isNamespaced = spec.scope === 'Namespaced'

@@ -3,6 +3,7 @@ import { editObject } from '#renderer/components/panels/review.ts'
 import { Banner, Button, DefinitionList, ScrollRegion, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
+import { TryInClusterButton } from '#renderer/components/view/TryInClusterButton.tsx'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { type AdmissionQuery, navigate, urlFor } from '#renderer/routing/index.ts'
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
@@ -143,6 +144,7 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
       </h2>
       <span className="truncated hint-text grow">{kind}</span>
       {supportedTools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}
+      {ref !== null && <TryInClusterButton context={context} object={ref} />}
       {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
     </div>
   )

@@ -1,0 +1,80 @@
+import {
+  at,
+  fieldsOf,
+  type KubeObject,
+  listOf,
+  type ObjectRef,
+  type SourceLoadState,
+  textAt,
+} from '#shared/kube/index.ts'
+import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+
+/** Ignores the API version, which can differ between clusters. */
+export function toObjectKey({ resource, namespace, name }: ObjectRef): string {
+  return [resource.group, resource.resource, namespace, name].join('/')
+}
+
+export function formatRef({ namespace, name }: ObjectRef): string {
+  return namespace === '' ? name : `${namespace}/${name}`
+}
+
+/** Finds a policy by its own reference, or by that of a binding or constraint. */
+export function findPolicy({ policies }: PolicyCatalog, object: ObjectRef): CatalogPolicy | undefined {
+  return policies.find(policy =>
+    [policy, ...policy.bindings].some(({ ref }) => ref !== null && toObjectKey(ref) === toObjectKey(object)),
+  )
+}
+
+export interface PolicyPart {
+  /** For example `binding` or `parameter`. */
+  readonly role: string
+  readonly ref: ObjectRef
+}
+
+/** The objects besides the policy that decide its effect. An engine generates its native policies again. */
+export function getPolicyParts({ bindings, related = [] }: CatalogPolicy): readonly PolicyPart[] {
+  return [
+    ...bindings.flatMap(({ ref, caption, parameter }) => [
+      ...(ref === null ? [] : [{ role: caption.toLowerCase(), ref }]),
+      ...(parameter?.refs ?? []).map(ref => ({ role: 'parameter', ref })),
+    ]),
+    ...related.filter(({ role }) => role === 'Exception').map(({ ref }) => ({ role: 'exception', ref })),
+  ]
+}
+
+/** The ConfigMaps that the `context` entries of a Kyverno policy read. A name can contain variables. */
+export function getContextConfigMaps(policy: KubeObject): readonly PolicyPart[] {
+  const resource = { group: '', version: 'v1', resource: 'configmaps' }
+  const getEntries = (rule: unknown): readonly unknown[] => [
+    ...listOf(at(rule, 'context')),
+    ...[rule, ...Object.values(fieldsOf(rule))]
+      .flatMap(item => listOf(at(item, 'foreach')))
+      .flatMap(getEntries),
+  ]
+  return listOf(at(policy, 'spec', 'rules'))
+    .flatMap(getEntries)
+    .flatMap(entry => {
+      const name = textAt(entry, 'configMap', 'name')
+      const namespace = textAt(entry, 'configMap', 'namespace') || 'default'
+      return name === '' ? [] : [{ role: 'parameter', ref: { resource, namespace, name } }]
+    })
+}
+
+/** Says why `getPolicyParts` may be incomplete in the cluster with this label. */
+export function describeUnreadParts(catalog: PolicyCatalog, policy: CatalogPolicy, label: string): string[] {
+  const hidesExceptions = ({ kind, state }: SourceLoadState): boolean =>
+    (kind === 'PolicyException' || kind.endsWith('kyverno.io')) && ['unreadable', 'loading'].includes(state)
+  return [
+    catalog.isPartial && `The snapshot ${label} may lack some bindings, exceptions or parameters.`,
+    policy.fallbackOutcome?.state === 'unknown' &&
+      `Could not list the policy’s bindings or constraints in ${label}.`,
+    policy.engine === 'Kyverno' &&
+      catalog.sources.some(hidesExceptions) &&
+      `Could not list the PolicyExceptions in ${label}.`,
+    ...policy.bindings.map(
+      ({ name, parameter }) =>
+        parameter?.state === 'unknown' &&
+        `Could not read the parameter of binding ${name} (${parameter.kind} ${parameter.name}) in ${label}.`,
+    ),
+  ].filter(note => typeof note === 'string')
+}
