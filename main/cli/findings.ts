@@ -11,7 +11,7 @@ import {
 } from '#shared/admission/findings/types.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { formatFindingsJson, formatFindingsSarif, getFindingsGaps } from '#shared/policy/findings/export.ts'
-import { type ExtraFindings, mergeFindings } from '#shared/policy/findings/view.ts'
+import { areFindingsSettled, type ExtraFindings, mergeFindings } from '#shared/policy/findings/view.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
 import { optionalChecks } from './optionalFindings.ts'
@@ -84,7 +84,11 @@ function waitForFindings(
   { readSecrets, handshake }: FindingsOptions,
 ): Promise<FindingsView> {
   const params = { context: entry.id, readSecrets, probeServers: handshake }
-  return waitForSettled(notify => engine.handlers['admission.findings'](params, notify), isSettled, signal)
+  return waitForSettled(
+    notify => engine.handlers['admission.findings'](params, notify),
+    areFindingsSettled,
+    signal,
+  )
 }
 
 function waitForCrdScan({ engine, entry, signal }: OpenedSource): Promise<ExtraFindings> {
@@ -93,10 +97,6 @@ function waitForCrdScan({ engine, entry, signal }: OpenedSource): Promise<ExtraF
     scan => scan.pendingCount === 0,
     signal,
   )
-}
-
-function isSettled({ pendingCount, sampleRuns }: FindingsView): boolean {
-  return pendingCount === 0 && sampleRuns.done === sampleRuns.total
 }
 
 function formatFindingsText(view: FindingsView): string {

@@ -1,3 +1,31 @@
 import type { Command } from 'commander'
+import { waitForSettled } from '#main/cluster/live/index.ts'
+import { ExitError } from './exit.ts'
+import { outputOption } from './flags.ts'
+import { addMultiSourceCommand, type SourcesOptions, withSources } from './sources.ts'
+import { oneLine } from './terminal.ts'
 
-export function addReport(_program: Command): void {}
+export function addReport(program: Command): void {
+  addMultiSourceCommand(program, 'report')
+    .description('print one report of policies, violations, findings, administrators and drift')
+    .addOption(outputOption('markdown', 'html'))
+    .addHelpText('after', '\nExit codes: 0 complete, 2 usage or input error, 3 incomplete.')
+    .action(printReport)
+}
+
+async function printReport(
+  options: SourcesOptions & { readonly output: 'markdown' | 'html' },
+): Promise<void> {
+  const { file } = await withSources(options, ({ engine, entries, signal }) => {
+    const params = { contexts: entries.map(({ id }) => id), format: options.output }
+    return waitForSettled(
+      notify => engine.handlers['report.build'](params, notify),
+      state => 'file' in state,
+      signal,
+      Infinity,
+    )
+  })
+  process.stdout.write(file?.text ?? '')
+  for (const message of file?.incomplete ?? []) console.error(`incomplete: ${oneLine(message)}`)
+  if (file?.incomplete.length !== 0) throw new ExitError(3)
+}

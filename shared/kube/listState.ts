@@ -63,3 +63,8 @@ export function getSourceWarnings(sources: readonly SourceLoadState[]): readonly
     ),
   ]
 }
+
+/** Like `getSourceWarnings`, but a kind that is not served has no objects, and so is no gap. */
+export function getSourceGaps(sources: readonly SourceLoadState[]): readonly string[] {
+  return getSourceWarnings(sources.filter(({ state }) => state !== 'notServed'))
+}

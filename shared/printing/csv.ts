@@ -1,3 +1,5 @@
+import { escapeHidden } from '#shared/kube/index.ts'
+
 /** Spreadsheets run a cell that starts with one of these as a formula (OWASP, CSV injection). */
 const formulaStart = /^[=+\-@＝＋－＠\t\r\n]/
 /** Some spreadsheets also split cells at semicolons and tabs. */
@@ -13,4 +15,18 @@ function csvCell(value: string | number): string {
   const escaped = value.replaceAll('"', '""')
   if (formulaStart.test(value)) return `"'${escaped}"`
   return needsQuotes.test(value) ? `"${escaped}"` : value
+}
+
+export interface TextTable {
+  /** The first row is the header. */
+  readonly rows: readonly (readonly string[])[]
+  /** What could not be read or checked. */
+  readonly gaps: readonly string[]
+}
+
+/** Each gap becomes a row that starts with `Incomplete`. Hidden characters become visible placeholders. */
+export function csvTable({ rows, gaps }: TextTable): string {
+  const padding = rows[0]?.slice(2).fill('') ?? []
+  const gapRows = [...new Set(gaps)].map(gap => ['Incomplete', gap, ...padding])
+  return [...rows, ...gapRows].map(row => csvLine(row.map(escapeHidden))).join('')
 }

@@ -1,10 +1,17 @@
-/** Escapes text so that Markdown shows it literally, on one line, without links, mentions or HTML. */
+import { escapeHidden } from '#shared/kube/index.ts'
+
+/**
+ * Escapes text so that Markdown shows it literally, on one line, without web links, mentions or HTML. GitHub finds
+ * mentions and issue numbers after it removes backslashes, so an empty comment splits them.
+ */
 export function escapeMarkdown(text: string): string {
-  return text
+  return escapeHidden(text)
     .replace(/\s+/g, ' ')
-    .replace(/[\\`*_[\]<>|&~#$!]/g, '\\$&')
+    .trim()
+    .replace(/[\\`*_[\]{}<>|&~#$!]/g, '\\$&')
     .replace(/^(\d*)([-+.)=])/, '$1\\$2')
     .replace(/:(?=\/\/|\w+:)|(?<=www)\.|@/gi, '\\$&')
+    .replace(/(?<![a-z\d])\\@(?=\w)|\\#(?=\d)/gi, '$&<!-- -->')
 }
 
 /** A GitHub Flavored Markdown table. The first row is the header. */

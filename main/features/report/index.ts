@@ -1,5 +1,140 @@
-import type { HandlersOf } from '#shared/ipc/index.ts'
+/** One report for one or more clusters, built from the streams of the other features. */
+import type { OpenContexts } from '#main/cluster/api/index.ts'
+import { streamTask, waitForSettled } from '#main/cluster/live/index.ts'
+import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { type Clock, mapConcurrent } from '#shared/async/index.ts'
+import { listIncomplete } from '#shared/drift/export.ts'
+import { summarizeDrift, toDriftTable } from '#shared/drift/table.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { ContextEntry, HandlersOf, StreamSource } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { truncate } from '#shared/text/index.ts'
+import { type Block, toHtml, toMarkdown } from './document.ts'
+import { maxRows, type Read, type Section, sections, type Views } from './sections.ts'
 
-export function createReportHandlers<Dependencies>(_deps: Dependencies): HandlersOf<'report'> {
-  return {}
+interface ReportDependencies {
+  readonly views: Views
+  readonly contexts: OpenContexts
+  readonly clock: Clock
+  getContextEntry(context: ContextId): ContextEntry | null
+}
+
+const auditTimeoutMs = 600_000
+const maxCellLength = 2000
+
+export function createReportHandlers(deps: ReportDependencies): HandlersOf<'report'> {
+  return {
+    'report.build': ({ contexts, format }, notify) =>
+      streamTask(notify, async (signal, publish) => {
+        const time = new Date(deps.clock.now()).toISOString().replace(/\.\d+/, '')
+        const total = contexts.length * Object.keys(sections).length + (contexts.length > 1 ? 1 : 0)
+        let done = 0
+        const { blocks, incomplete } = await buildReport(deps, contexts, time, async readSection => {
+          publish({ done, total })
+          return runSection(deps.views, readSection, signal).finally(() => done++)
+        })
+        const [text, extension] = format === 'html' ? [toHtml(blocks), 'html'] : [toMarkdown(blocks), 'md']
+        return { done, total, file: { name: `report-${time.slice(0, 10)}.${extension}`, text, incomplete } }
+      }),
+    'report.save': async ({ folder, name, text }) => ({
+      path: await writeNewFile({ folder, name, content: text, description: 'The file' }),
+    }),
+  }
+}
+
+type SectionReader = (read: Read) => Promise<Section>
+
+/** An expected error becomes the section's gap. */
+async function runSection(views: Views, readSection: SectionReader, signal: AbortSignal): Promise<Section> {
+  const streams: { close(): void }[] = []
+  const read: Read = (name, params, isSettled) => {
+    const open = (notify: () => void) => {
+      const stream = (views[name] as (params: unknown, notify: () => void) => StreamSource<never, never>)(
+        params,
+        notify,
+      )
+      streams.push(stream)
+      return { nextValue: () => stream.nextValue(), close: () => undefined }
+    }
+    return waitForSettled(open, isSettled, signal, name === 'admission.audit' ? auditTimeoutMs : undefined)
+  }
+  try {
+    signal.throwIfAborted()
+    return await readSection(read)
+  } catch (error) {
+    if (!isAppError(error)) throw error
+    return { count: 0, rows: [], gaps: [error.message], notes: [] }
+  } finally {
+    for (const stream of streams) stream.close()
+  }
+}
+
+async function buildReport(
+  { contexts: openContexts, getContextEntry }: ReportDependencies,
+  contexts: readonly ContextId[],
+  time: string,
+  run: (readSection: SectionReader) => Promise<Section>,
+): Promise<{ readonly blocks: readonly Block[]; readonly incomplete: readonly string[] }> {
+  const names = new Map(contexts.map(context => [context, getContextEntry(context)?.label ?? context]))
+  const clusters = await mapConcurrent([...names], 2, async ([context, name]) => {
+    const results = await mapConcurrent(Object.entries(sections), 2, async ([title, readSection]) => {
+      const section = await run(async read => {
+        const { phase, reason } = openContexts.get(context).session.state.get()
+        if (phase === 'ready' || reason === undefined) return readSection(read, context)
+        return { count: 0, rows: [], gaps: [reason.message], notes: [] }
+      })
+      return { ...section, title }
+    })
+    return { name, results, entry: getContextEntry(context) }
+  })
+  const drift = names.size < 2 ? null : await run(read => readDrift(read, names))
+  const gaps = clusters.flatMap(({ name, results }) =>
+    results.flatMap(({ gaps }) => gaps.map(gap => `${name}: ${gap}`)),
+  )
+  const incomplete = [...new Set([...gaps, ...(drift?.gaps ?? [])])]
+  const summary = clusters.map(({ name, results }) => [name, ...results.map(formatCount)])
+  const blocks: Block[] = [
+    { type: 'h1', text: 'Gatehouse report' },
+    {
+      type: 'p',
+      text: `Created at ${time}.${incomplete.length > 0 ? ' Incomplete: each section lists what could not be read or checked.' : ''}`,
+    },
+    { type: 'table', rows: [['Cluster', ...Object.keys(sections)], ...summary] },
+    ...(drift === null ? [] : toBlocks({ type: 'h2', text: `Drift from ${clusters[0]?.name}` }, drift)),
+    ...clusters.flatMap(({ name, results, entry }): Block[] => [
+      { type: 'h2', text: name },
+      { type: 'p', text: `${entry?.origin === 'snapshot' ? 'Snapshot' : 'Context'}: ${entry?.name ?? name}` },
+      ...results.flatMap(section =>
+        toBlocks({ type: 'h3', text: `${section.title}: ${formatCount(section)}` }, section),
+      ),
+    ]),
+  ]
+  return { blocks, incomplete }
+}
+
+async function readDrift(read: Read, names: ReadonlyMap<ContextId, string>): Promise<Section> {
+  const params = { contexts: [...names.keys()], includeSame: false }
+  const matrix = await read('drift.matrix', params, ({ isLoading }) => !isLoading)
+  const rows = toDriftTable(matrix, [...names.values()])
+  const notes = [`${summarizeDrift(matrix).headline}.`]
+  return { count: matrix.items.length, rows, gaps: listIncomplete(matrix, names), notes }
+}
+
+function formatCount({ count, gaps }: Section): string {
+  if (gaps.length === 0) return String(count)
+  return count === 0 ? 'Unknown' : `${count} (incomplete)`
+}
+
+function toBlocks(heading: Block, { rows, gaps, notes, total = rows.length - 1 }: Section): readonly Block[] {
+  const shown = rows.slice(0, maxRows + 1).map(row => row.map(cell => truncate(cell, maxCellLength)))
+  const limit =
+    total > shown.length - 1 ? [`Only the first ${shown.length - 1} of ${total} rows are listed.`] : []
+  const [text, items] = [[...limit, ...notes].join(' '), [...new Set(gaps)].map(gap => `Incomplete: ${gap}`)]
+  const blocks: readonly (Block | false)[] = [
+    heading,
+    text !== '' && { type: 'p', text },
+    items.length > 0 && { type: 'list', items },
+    shown.length > 1 && { type: 'table', rows: shown },
+  ]
+  return blocks.filter(block => block !== false)
 }

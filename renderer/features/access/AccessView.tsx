@@ -7,6 +7,7 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { type AccessParams, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AccessQuery, AccessResult } from '#shared/ipc/index.ts'
+import { getSourceWarnings } from '#shared/kube/index.ts'
 import styles from './Access.module.css'
 import { FlowControl } from './FlowControl.tsx'
 import { Permissions } from './Permissions.tsx'
@@ -55,8 +56,7 @@ export function AccessView({ context, params }: AccessViewProps): ReactNode {
     navigate(urlFor.access(context, { ...params, ...changes }), { replace: changes.tab === undefined })
   const sources = value?.sources ?? []
   const malformedMessages = query.type === 'flow' ? [] : (value?.malformed ?? [])
-  const isIncomplete =
-    error !== null || malformedMessages.length > 0 || sources.some(({ state }) => state !== 'live')
+  const gaps = [...(error ? [error.message] : []), ...malformedMessages, ...getSourceWarnings(sources)]
   const result = isCurrent ? value.result : null
   // The user's own permissions come from the API server, so unreadable roles do not matter.
   const isFromRulesReview =
@@ -84,7 +84,10 @@ export function AccessView({ context, params }: AccessViewProps): ReactNode {
           ) : typeof result === 'string' ? (
             <EmptyState title={result} />
           ) : (
-            <TabContent {...{ context, params, onChange, result, isIncomplete, query }} />
+            <TabContent
+              {...{ context, params, onChange, result, gaps, query }}
+              isIncomplete={gaps.length > 0}
+            />
           )}
         </div>
       </Tabs>

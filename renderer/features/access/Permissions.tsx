@@ -2,9 +2,11 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { type Mark, Matrix, type MatrixCell } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Banner, Button, Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
+import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import type { PermissionsResult } from '#shared/ipc/index.ts'
+import type { TextTable } from '#shared/printing/csv.ts'
 import { formatAccessRequest, formatAccessResource, parseSubject, rbacLabel } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
 import { GrantLinks } from './grants.tsx'
@@ -93,7 +95,23 @@ function describeCell(state: CellState, label: string, isComparing: boolean, req
   return state === 'neither' ? `Neither subject can ${request}.` : `${label} can ${request}.`
 }
 
-function PermissionMatrix({ context, result, other, labels, onChange }: PermissionMatrixProps): ReactNode {
+function toTable(
+  { result, other, labels, gaps }: PermissionMatrixProps,
+  { rows, verbs }: ReturnType<typeof buildPermissionGrid>,
+): TextTable {
+  const toRow = (row: PermissionRow): readonly string[] => [
+    row.title,
+    row.detail ?? '',
+    ...verbs.map(verb => labels[getCellState(result, other, row, verb)] ?? ''),
+  ]
+  const notes = [result, other].flatMap(item =>
+    item?.isComplete === false ? item.note || 'Some permissions could not be read.' : [],
+  )
+  return { rows: [['Resource', 'Scope', ...verbs], ...rows.map(toRow)], gaps: [...gaps, ...notes] }
+}
+
+function PermissionMatrix(props: PermissionMatrixProps): ReactNode {
+  const { context, result, other, labels, onChange } = props
   const [filter, setFilter] = useState('')
   const [onlyDifferences, setOnlyDifferences] = useState(true)
   const [selectedCell, setSelectedCell] = useState<MatrixCell>({ row: 0, column: 0 })
@@ -148,6 +166,8 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
         <span className="hint-text">
           {`${result.identity.username || 'Any member'}, with groups ${result.identity.groups.join(', ')}`}
         </span>
+        <span className="spacer" />
+        <CsvMenu name="permissions" getTable={() => toTable(props, { rows: allRows, verbs })} />
       </div>
       {row === undefined ? (
         <EmptyState title={filter === '' ? emptyTitle : 'No resources match the filter'} />

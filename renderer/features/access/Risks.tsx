@@ -1,10 +1,12 @@
 import { type ReactNode, useState } from 'react'
 import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
+import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { RisksResult } from '#shared/ipc/index.ts'
-import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'
+import type { EscalationPath } from '#shared/rbac/escalation.ts'
+import { describeStep, toEscalationTable } from '#shared/rbac/escalationTable.ts'
 import { formatAccessResource, rbacLabel, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
@@ -13,7 +15,7 @@ import type { TabProps } from './tab.ts'
 
 const maxItems = 100
 
-export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>): ReactNode {
+export function Risks({ context, result, isIncomplete, gaps }: TabProps<RisksResult>): ReactNode {
   const [showDefaults, setShowDefaults] = useState(false)
   const [filter, setFilter] = useState('')
   const isShown = (isDefault: boolean, text: string): boolean =>
@@ -35,6 +37,8 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
           isChecked={showDefaults}
           onChange={setShowDefaults}
         >{`Show ${pluralize(defaultCount, 'Kubernetes default')}`}</Checkbox>
+        <span className="spacer" />
+        <CsvMenu name="risks" getTable={() => ({ rows: toRows(result), gaps })} />
       </div>
       {paths.length + problems.length === 0 ? (
         <EmptyState
@@ -67,6 +71,15 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
       <p className="footnote-line footer-bar">Paths follow RBAC only. Admission policies can block a step.</p>
     </>
   )
+}
+
+function toRows({ paths, problems }: RisksResult): readonly (readonly string[])[] {
+  const rows = problems.map(({ ref, message, isDefault }) => [
+    rbacLabel(ref),
+    message,
+    isDefault ? 'Yes' : 'No',
+  ])
+  return [...toEscalationTable(paths), ...rows]
 }
 
 interface RiskSectionProps<Item> {
@@ -124,12 +137,4 @@ function PathItem({ context, path: { subject, steps } }: PathItemProps): ReactNo
       )}
     </li>
   )
-}
-
-function describeStep({ rule, summary, to, isAssumed }: EscalationStep, isLast: boolean): string {
-  const target =
-    to === null
-      ? ''
-      : `${rule === 'bind' || rule === 'escalate' ? ', and so act as' : ''} ${rbacLabel(to)}${isLast ? ', a cluster administrator' : ''}`
-  return `Can ${summary}${target}.${isAssumed ? ' This assumes a Pod or token Secret that could not be listed.' : ''}`
 }

@@ -4,9 +4,11 @@ import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { GraphEdge, GraphGroup, GraphNode } from '#renderer/components/graph/model.ts'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#renderer/components/ui/index.ts'
+import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
+import type { TextTable } from '#shared/printing/csv.ts'
 import type { RbacRef } from '#shared/rbac/model.ts'
 import { formatAccessRequest, rbacLabel, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -32,15 +34,21 @@ function summarizeList(values: readonly string[]): string {
 }
 
 /** Returns one row per scope, keyed by `<scope index> <subject key>`. */
-function toRows(subject: AllowedSubject): readonly LocalRow[] {
+function toRows(subject: AllowedSubject, formatList = summarizeList): readonly LocalRow[] {
   const { kind, namespace, scopes } = subject
   const name = namespace === '' ? subject.name : `${namespace}/${subject.name}`
   return scopes.map(({ verbs, namespaces, roles, review }, index) => {
-    const scopeLabel = summarizeList(namespaces) || 'cluster-wide'
-    const roleLabel = summarizeList(roles) || 'built in'
+    const scopeLabel = formatList(namespaces) || 'cluster-wide'
+    const roleLabel = formatList(roles) || 'built in'
     const cells = [name, kind, verbs.join(', '), scopeLabel, reviewLabels[review.state], roleLabel]
     return { key: `${index} ${subjectKey(subject)}`, namespace: '', name, cells }
   })
+}
+
+function toTable({ subjects }: WhoCanResult, action: string, gaps: readonly string[]): TextTable {
+  const rows = subjects.flatMap(subject => toRows(subject, values => [...new Set(values)].join(', ')))
+  const header = [...columns.map(({ name }) => name), 'Query']
+  return { rows: [header, ...rows.map(({ cells }) => [...cells.map(String), action])], gaps }
 }
 
 export function WhoCan({
@@ -49,6 +57,7 @@ export function WhoCan({
   query,
   onChange,
   isIncomplete,
+  gaps,
 }: QueryTabProps<WhoCanResult>): ReactNode {
   const { request, subjects, disagreements, notes, isUnknownResource } = result
   const warnings = [
@@ -66,7 +75,7 @@ export function WhoCan({
     () => subjects.filter(({ isDefault }) => includeDefaults || !isDefault),
     [subjects, includeDefaults],
   )
-  const rows = useMemo(() => visibleSubjects.flatMap(toRows), [visibleSubjects])
+  const rows = useMemo(() => visibleSubjects.flatMap(subject => toRows(subject)), [visibleSubjects])
   const [reveal] = useState(() => ({
     key: rows.toSorted((a, b) => a.name.localeCompare(b.name))[0]?.key ?? '',
   }))
@@ -101,6 +110,10 @@ export function WhoCan({
         {isIncomplete && (
           <Button onPress={() => onChange({ tab: 'permissions', subject: '' })}>Show your permissions</Button>
         )}
+        <CsvMenu
+          name="subjects"
+          getTable={() => toTable(result, action, [...gaps, ...disagreements, ...warnings])}
+        />
       </div>
       <SplitPane
         direction="rows"

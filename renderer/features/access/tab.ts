@@ -9,6 +9,8 @@ export interface TabProps<Result> {
   readonly result: Result
   /** True if any data that the result depends on is unreadable, stale or malformed. */
   readonly isIncomplete: boolean
+  /** The reasons for `isIncomplete`. */
+  readonly gaps: readonly string[]
 }
 
 export interface QueryTabProps<Result> extends TabProps<Result> {

@@ -42,6 +42,18 @@ export const coverageStates: readonly CoverageState[] = [
   'inactive',
 ]
 
+export const coverageLabels: Readonly<Record<CoverageState, string>> = {
+  failing: 'Failing',
+  enforced: 'Enforced',
+  unknown: 'Unknown',
+  warned: 'Warn only',
+  audited: 'Audit only',
+  mutated: 'Mutates',
+  called: 'Called',
+  exempt: 'Exempt',
+  inactive: 'Not applicable',
+}
+
 const actionStates: Readonly<Record<PolicyAction, CoverageState>> = {
   Deny: 'enforced',
   Warn: 'warned',

@@ -1,7 +1,9 @@
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { Finding, FindingObject, FindingSeverity } from '#shared/admission/findings/types.ts'
+import { getSourceGaps } from '#shared/kube/index.ts'
 import { escapeSarifText, formatSarif } from '#shared/policy/audit/sarif.ts'
-import type { FindingsView } from './view.ts'
+import type { TextTable } from '#shared/printing/csv.ts'
+import { areFindingsSettled, type ExtraFindings, type FindingsView, mergeFindings } from './view.ts'
 
 /** The version of the JSON export format. See docs/findings.md. */
 const findingsJsonVersion = 1
@@ -29,6 +31,24 @@ export function getFindingsGaps({ sources, pendingCount, sampleRuns }: FindingsV
       : []),
   ]
   return [...sourceGaps, ...timeouts.map(message => ({ kind: '', message }))]
+}
+
+/** The findings of the admission checks and of the CRD scan, for CSV and reports. */
+export function toFindingsTable(admission: FindingsView, scan: ExtraFindings): TextTable {
+  const view = mergeFindings(admission, scan)
+  const { findings, omitted, sources, engineGaps = [] } = view
+  const rows = findings.map(({ severity, title, id, objects, evidence, fix }) => {
+    const names = objects.map(({ kind, ref }) => `${kind} ${ref.namespace && `${ref.namespace}/`}${ref.name}`)
+    return [severity, title, id, [...new Set(names)].join(', '), evidence.join(' '), fix.description]
+  })
+  return {
+    rows: [['Severity', 'Finding', 'Check', 'Objects', 'Evidence', 'Fix'], ...rows],
+    gaps: [
+      ...[getSourceGaps(sources), engineGaps, scan.notes].flat(),
+      ...(areFindingsSettled(view) ? [] : ['Some checks did not finish.']),
+      ...(omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []),
+    ],
+  }
 }
 
 /** Keeps the field names and order of the released JSON format. */

@@ -40,3 +40,7 @@ export function mergeFindings(view: FindingsView, extra: ExtraFindings): Finding
     pendingCount: view.pendingCount + extra.pendingCount,
   }
 }
+
+export function areFindingsSettled({ pendingCount, sampleRuns }: FindingsView): boolean {
+  return pendingCount === 0 && sampleRuns.done === sampleRuns.total
+}

@@ -2,20 +2,8 @@ import type { ReactNode } from 'react'
 import { type Mark, MarkLabel } from '#renderer/components/matrix/Matrix.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import type { Coverage } from '#shared/policy/catalog/coverage.ts'
+import { type Coverage, coverageLabels } from '#shared/policy/catalog/coverage.ts'
 import type { CoverageState } from '#shared/policy/catalog/types.ts'
-
-export const stateLabels: Readonly<Record<CoverageState, string>> = {
-  failing: 'Failing',
-  enforced: 'Enforced',
-  unknown: 'Unknown',
-  warned: 'Warn only',
-  audited: 'Audit only',
-  mutated: 'Mutates',
-  called: 'Called',
-  exempt: 'Exempt',
-  inactive: 'Not applicable',
-}
 
 export const stateMarks: Readonly<Record<CoverageState, Mark>> = {
   failing: 'failure',
@@ -30,7 +18,7 @@ export const stateMarks: Readonly<Record<CoverageState, Mark>> = {
 }
 
 export function StateLabel({ state }: { readonly state: CoverageState }): ReactNode {
-  return <MarkLabel mark={stateMarks[state]} label={stateLabels[state]} />
+  return <MarkLabel mark={stateMarks[state]} label={coverageLabels[state]} />
 }
 
 interface BindingReasonsProps extends ContextProps {
@@ -46,7 +34,7 @@ export function BindingReasons({ context, policy, results }: BindingReasonsProps
       {binding && (results.length > 1 || binding.name !== policy) && (
         <>
           {binding.ref ? <ObjectLink context={context} target={binding.ref} /> : binding.name}
-          {results.length > 1 ? ` (${stateLabels[state]}): ` : ': '}
+          {results.length > 1 ? ` (${coverageLabels[state]}): ` : ': '}
         </>
       )}
       {[reason, ...(state === 'exempt' || state === 'inactive' ? [] : (binding?.restrictions ?? []))].join(

@@ -3,6 +3,7 @@ import { Matrix } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Button, EmptyState, NoMatches } from '#renderer/components/ui/index.ts'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
+import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
@@ -10,12 +11,14 @@ import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
-import { coverageStates } from '#shared/policy/catalog/coverage.ts'
+import { getSourceGaps } from '#shared/kube/index.ts'
+import { coverageLabels, coverageStates } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
+import type { TextTable } from '#shared/printing/csv.ts'
 import { namespaceRef } from '../namespaceRef.ts'
 import styles from './Coverage.module.css'
 import { CoverageList } from './CoverageList.tsx'
-import { BindingReasons, StateLabel, stateLabels, stateMarks } from './CoverageResult.tsx'
+import { BindingReasons, StateLabel, stateMarks } from './CoverageResult.tsx'
 import type { CoverageRow } from './coverageRows.ts'
 import { useCoverage } from './useCoverage.ts'
 
@@ -24,7 +27,7 @@ interface CoverageViewProps extends ContextProps {
   readonly namespace: string
 }
 
-const legend = coverageStates.map(state => ({ mark: stateMarks[state], label: stateLabels[state] }))
+const legend = coverageStates.map(state => ({ mark: stateMarks[state], label: coverageLabels[state] }))
 
 /** Shows which policies and webhooks apply in each namespace. */
 export function CoverageView({ context, namespace }: CoverageViewProps): ReactNode {
@@ -62,6 +65,13 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
           onChange={openNamespace}
         />
         {namespace !== '' && <Button onPress={() => openNamespace('')}>Show matrix</Button>}
+        <span className={viewStyles.gap} />
+        <CsvMenu
+          name="coverage"
+          getTable={() =>
+            toTable(allRows, namespaces, [...getSourceGaps(sources), ...(error ? [error.message] : [])])
+          }
+        />
       </div>
       {rows.length === 0 ? (
         <NoMatches title="No policies or webhooks match the filter" onReset={reset} />
@@ -83,6 +93,20 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
       )}
     </div>
   )
+}
+
+function toTable(
+  rows: readonly CoverageRow[],
+  namespaces: readonly CatalogNamespace[] | null,
+  gaps: readonly string[],
+): TextTable {
+  const header = ['Name', 'Engine', 'Resources', ...(namespaces?.map(({ name }) => name) ?? ['Coverage'])]
+  const getStates = (row: CoverageRow): readonly string[] =>
+    namespaces?.map(namespace => coverageLabels[row.getCoverage(namespace).state]) ?? [coverageLabels.unknown]
+  return {
+    rows: [header, ...rows.map(row => [row.name, row.engine, row.resources, ...getStates(row)])],
+    gaps,
+  }
 }
 
 function filterRows(rows: readonly CoverageRow[], text: string, engine: string): readonly CoverageRow[] {
@@ -119,7 +143,7 @@ function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPanePr
           const coverage = (rows[cell.row] ?? row).getCoverage(namespaces[cell.column] ?? namespace)
           return {
             mark: stateMarks[coverage.state],
-            label: stateLabels[coverage.state],
+            label: coverageLabels[coverage.state],
             detail: coverage.results[0]?.reason ?? '',
           }
         }}

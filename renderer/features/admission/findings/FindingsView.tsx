@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react'
+import { type ReactNode, useMemo, useState } from 'react'
 import {
   Chip,
   EmptyState,
@@ -8,6 +8,7 @@ import {
   SplitPane,
   Tabs,
 } from '#renderer/components/ui/index.ts'
+import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
@@ -18,6 +19,7 @@ import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { groupFindings } from '#shared/admission/findings/types.ts'
 import type { FindingsView as FindingsResult } from '#shared/ipc/index.ts'
+import { toFindingsTable } from '#shared/policy/findings/export.ts'
 import { mergeFindings } from '#shared/policy/findings/view.ts'
 import { Engines } from './Engines.tsx'
 import { FindingDetail } from './FindingDetail.tsx'
@@ -53,7 +55,7 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
   const value = useMemo(() => admission && mergeFindings(admission, scan ?? pendingScan), [admission, scan])
   const error = admissionError ?? scanError
   const [tab, setTab] = useState<Tab>('findings')
-  if (value === null) {
+  if (value === null || admission === null) {
     return <LoadingOrError noun="findings" loadingTitle="Checking admission configuration…" error={error} />
   }
   // If nothing was loaded, each tab's empty state lists the load errors instead of a banner.
@@ -79,6 +81,9 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
             context={context}
             result={value}
             selectedKey={finding}
+            saveMenu={
+              <CsvMenu name="findings" getTable={() => toFindingsTable(admission, scan ?? pendingScan)} />
+            }
           />
         )}
         {tab === 'engines' && (
@@ -102,9 +107,10 @@ interface FindingsTabProps extends ContextProps {
   readonly result: FindingsResult
   readonly selectedKey: string
   readonly hasCrdGaps: boolean
+  readonly saveMenu: ReactNode
 }
 
-function FindingsTab({ context, result, selectedKey, hasCrdGaps }: FindingsTabProps) {
+function FindingsTab({ context, result, selectedKey, hasCrdGaps, saveMenu }: FindingsTabProps) {
   const [filter, setFilter] = useState(noFilter)
   const rows = useMemo(() => groupFindings(filterFindings(result, filter)), [result, filter])
   const selected =
@@ -114,7 +120,7 @@ function FindingsTab({ context, result, selectedKey, hasCrdGaps }: FindingsTabPr
     return <NoFindings context={context} result={result} hasCrdGaps={hasCrdGaps} />
   return (
     <>
-      <Toolbar result={result} filter={filter} onChange={setFilter} />
+      <Toolbar result={result} filter={filter} onChange={setFilter} saveMenu={saveMenu} />
       {selected === null ? (
         <NoMatches title="No findings match the filter" onReset={() => setFilter(noFilter)} />
       ) : (
@@ -141,13 +147,12 @@ function FindingsTab({ context, result, selectedKey, hasCrdGaps }: FindingsTabPr
   )
 }
 
-interface ToolbarProps {
-  readonly result: FindingsResult
+interface ToolbarProps extends Pick<FindingsTabProps, 'result' | 'saveMenu'> {
   readonly filter: FindingFilter
   readonly onChange: (filter: FindingFilter) => void
 }
 
-function Toolbar({ result, filter, onChange }: ToolbarProps) {
+function Toolbar({ result, filter, onChange, saveMenu }: ToolbarProps) {
   const bindField = fieldProps(filter, onChange)
   const counts = countBySeverity(filterFindings(result, { ...filter, severity: null }))
   return (
@@ -176,6 +181,7 @@ function Toolbar({ result, filter, onChange }: ToolbarProps) {
       )}
       <span className={viewStyles.gap} />
       <span className={viewStyles.hint}>{formatProgress(result)}</span>
+      {saveMenu}
     </div>
   )
 }
@@ -196,7 +202,7 @@ function getScopeNotes(result: FindingsResult): readonly string[] {
 }
 
 /** Distinguishes a clean result from an incomplete check. */
-function NoFindings({ context, result, hasCrdGaps }: Omit<FindingsTabProps, 'selectedKey'>) {
+function NoFindings({ context, result, hasCrdGaps }: Omit<FindingsTabProps, 'selectedKey' | 'saveMenu'>) {
   const unreadable = result.sources.filter(({ state }) => state === 'unreadable')
   if (result.pendingCount > 0 || result.sources.some(({ state }) => state === 'loading'))
     return <EmptyState title="Checking admission configuration…" detail={formatProgress(result)} />

@@ -1,0 +1,66 @@
+import { type ReactNode, useState } from 'react'
+import { createSaveProps } from '#renderer/components/panels/saving.ts'
+import {
+  Banner,
+  Button,
+  Dialog,
+  DropdownButton,
+  Menu,
+  SaveToFolderDialog,
+} from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useStream } from '#renderer/platform/live/index.ts'
+import type { Contract, ParamsOf } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+/** The main process accepts messages of up to 16 MiB, including JSON escapes. */
+const maxLength = 12_000_000
+
+/** Builds and saves one report for the contexts. The first is the reference for drift. */
+export function ReportMenu({ contexts }: { readonly contexts: readonly ContextId[] }): ReactNode {
+  const [params, setParams] = useState<ParamsOf<Contract['report.build']> | null>(null)
+  const entries = (['html', 'markdown'] as const).map(format => ({
+    id: format,
+    label: format === 'html' ? 'HTML page…' : 'Markdown…',
+    run: () => setParams({ contexts: [...contexts], format }),
+  }))
+  const trigger = <DropdownButton isDisabled={contexts.length === 0}>Report</DropdownButton>
+  return (
+    <>
+      <Menu label="Report format" trigger={trigger} entries={entries} />
+      {params && <ReportDialog params={params} onClose={() => setParams(null)} />}
+    </>
+  )
+}
+
+function ReportDialog({
+  params,
+  onClose,
+}: {
+  readonly params: ParamsOf<Contract['report.build']>
+  readonly onClose: () => void
+}): ReactNode {
+  const { value, error } = useStream('report.build', params)
+  if (value?.file && value.file.text.length <= maxLength) {
+    const { name, text, incomplete } = value.file
+    const props = createSaveProps(folder => engine.call('report.save', { folder, name, text }))
+    return (
+      <SaveToFolderDialog
+        title={incomplete.length > 0 ? 'Save incomplete report' : 'Save report'}
+        {...props}
+        onClose={onClose}
+      />
+    )
+  }
+  const failure = value?.file
+    ? 'The report is larger than 12 MB. Run gatehouse report instead.'
+    : error?.message
+  return (
+    <Dialog title="Create report" onClose={onClose} actions={<Button onPress={onClose}>Cancel</Button>}>
+      {failure && <Banner tone="bad">{failure}</Banner>}
+      {!failure && (
+        <p role="status">{value ? `Read ${value.done} of ${value.total} sections…` : 'Reading…'}</p>
+      )}
+    </Dialog>
+  )
+}
