@@ -1,10 +1,5 @@
 /** The policies of all engines and the webhooks, each with the objects that decide its effect. */
-import {
-  getEngineResources,
-  getNamespaceConditions,
-  isServedBy,
-  readEngines,
-} from '#shared/admission/engines/engine.ts'
+import { getNamespaceConditions, isServedBy, readEngines } from '#shared/admission/engines/engine.ts'
 import { findKyvernoNamespace } from '#shared/admission/engines/kyverno/config.ts'
 import type { EngineId, EngineObjects, EnginePolicy, EngineState } from '#shared/admission/engines/model.ts'
 import {
@@ -131,27 +126,26 @@ function normalizeKyvernoConfig({ data }: KubeObject): Fields {
 
 /** The configuration that exempts namespaces and users from all policies of an engine. */
 function readEngineSettings(reader: DriftReader, { source }: Engines): Record<EngineId, RelatedParts> {
-  const groups = getEngineResources(source.servedApis).map(info => info.group)
-  const read = (query: DriftQuery | false, normalize: (object: KubeObject) => Fields): RelatedParts => {
-    const { items, gap } = query ? reader.list(query) : { items: [], gap: '' }
+  const read = (
+    domain: string,
+    query: DriftQuery,
+    normalize: (object: KubeObject) => Fields,
+  ): RelatedParts => {
+    const isInstalled = source.servedApis.resources.some(info => info.group.endsWith(domain))
+    const { items, gap } = isInstalled
+      ? reader.list(query)
+      : { items: [], gap: reader.getGap({ group: domain, kind: '' }) }
+    // The configuration is the only row of its kind.
+    if (gap !== '') reader.gaps.set(`${query.group}/${query.kind}`, gap)
     return { parts: items.map(object => reader.toPart(object, normalize)), gap }
   }
-  const hasEngine = (suffix: string): boolean => groups.some(name => name.endsWith(suffix))
-  return {
-    kyverno: read(
-      hasEngine('kyverno.io') && {
-        group: '',
-        kind: 'ConfigMap',
-        namespace: findKyvernoNamespace(source),
-        name: 'kyverno',
-      },
-      normalizeKyvernoConfig,
-    ),
-    gatekeeper: read(
-      hasEngine('gatekeeper.sh') && { group: 'config.gatekeeper.sh', kind: 'Config' },
-      normalizeAdmissionObject,
-    ),
-  }
+  const configMap = { group: '', kind: 'ConfigMap', namespace: findKyvernoNamespace(source), name: 'kyverno' }
+  const kyverno = read('kyverno.io', configMap, normalizeKyvernoConfig)
+  // Kyverno's namespace is known only from its webhooks.
+  const webhookGap = reader.getGap({ group, kind: 'ValidatingWebhookConfiguration' })
+  if (webhookGap !== '') reader.gaps.set('/ConfigMap', kyverno.gap || webhookGap)
+  const config = { group: 'config.gatekeeper.sh', kind: 'Config' }
+  return { kyverno, gatekeeper: read('gatekeeper.sh', config, normalizeAdmissionObject) }
 }
 
 interface EngineInput extends Engines {

@@ -1,3 +1,4 @@
+import { pluralize } from '#shared/text/index.ts'
 import type { DriftCategory, DriftCell, DriftMatrix } from './types.ts'
 
 /** In display order. */
@@ -30,11 +31,14 @@ export function summarizeDrift({ isLoading, items, sameCount, incomplete }: Drif
   const total = sameCount + items.filter(({ cells }) => cells.some(({ state }) => state !== 'same')).length
   const count = items.filter(({ cells }) => cells.some(isDrift)).length
   if (count > 0)
-    return { headline: `${count} of ${total} objects ${count === 1 ? 'differs' : 'differ'}`, tone: 'warning' }
+    return {
+      headline: `${count} of ${pluralize(total, 'object')} ${count === 1 ? 'differs' : 'differ'}`,
+      tone: 'warning',
+    }
   if (incomplete.length > 0 || items.some(({ cells }) => cells.some(({ state }) => state === 'unknown')))
     return { headline: 'Unknown: some objects could not be compared', tone: 'unknown' }
   const expected = total > sameCount ? 'unexpected ' : ''
-  return { headline: `No ${expected}drift in ${total} objects`, tone: 'good' }
+  return { headline: `No ${expected}drift in ${pluralize(total, 'object')}`, tone: 'good' }
 }
 
 /** The matrix as text cells, with a header row. `names` are the context names, starting with the reference. */

@@ -17,6 +17,7 @@ import { benchBundle } from './bundle.ts'
 import { benchChurn } from './churn.ts'
 import { benchContexts } from './contexts.ts'
 import { benchCrdUpgrade } from './crdUpgrade.ts'
+import { benchDrift } from './drift.ts'
 import { benchEdit } from './edit.ts'
 import { type Figure, getFigures, reportMedians } from './figures.ts'
 import { benchHeap } from './heap.ts'
@@ -67,6 +68,7 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   network: benchNetwork,
   networkGrowth: benchNetworkGrowth,
   crdUpgrade: benchCrdUpgrade,
+  drift: benchDrift,
   search: benchSearch,
   contexts: benchContexts,
   start: benchStart,
