@@ -3,7 +3,7 @@
  * have none. An edit replaces or removes (`undefined`) the value at a path, which starts with the object's role.
  */
 import { gzipSync } from 'node:zlib'
-import { minimalCrd } from '../../support/minimalCrd.ts'
+import { minimalCrd } from './minimalCrd.ts'
 
 export type Edits = Readonly<Record<string, unknown>>
 
@@ -276,7 +276,7 @@ function helmRelease(name: string): Family {
 /** Stores a release as Helm does. */
 export function toHelmSecret(release: { metadata: { name: string }; version: number }) {
   const { name } = release.metadata
-  const stringData = { release: gzipSync(JSON.stringify({ ...release, name })).toString('base64') }
+  const stringData = { release: gzipSync(JSON.stringify({ info: {}, ...release, name })).toString('base64') }
   const labels = { owner: 'helm', name, status: 'deployed' }
   return create(
     'v1',

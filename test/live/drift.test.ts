@@ -5,11 +5,18 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { isEqual, textAt } from '#shared/kube/index.ts'
-import { type Cluster, startCluster, startOldServer } from '../../cluster/harness/index.ts'
-import { seededRandom } from '../../support/random.ts'
-import { warmCli } from '../../support/warmCli.ts'
-import { reportFigure } from '../figures.ts'
-import { applyEdits, create, createFamilies, type Edits, type Family, toHelmSecret } from './families.ts'
+import { type Cluster, startCluster, startOldServer } from '../cluster/harness/index.ts'
+import {
+  applyEdits,
+  create,
+  createFamilies,
+  type Edits,
+  type Family,
+  toHelmSecret,
+} from '../support/driftFamilies.ts'
+import { seededRandom } from '../support/random.ts'
+import { warmCli } from '../support/warmCli.ts'
+import { reportFigure } from './figures.ts'
 
 interface Item {
   readonly object: { readonly kind: string; readonly name: string }
