@@ -8,6 +8,7 @@ import {
 } from './admissionParams.ts'
 import { type AdmissionQuery, defaultAdmissionQuery } from './admissionQuery.ts'
 import { type CompareParams, defaultCompareParams } from './compareParams.ts'
+import { type DriftParams, parseDriftParams } from './driftRoute.ts'
 import { defaultExplorerParams, type ExplorerParams } from './explorerParams.ts'
 import { defaultListQuery, type ListQuery } from './listQuery.ts'
 import { defaultLogDisplay, defaultLogFilter, defaultLogOptions, type LogParams } from './logParams.ts'
@@ -26,7 +27,7 @@ function createUrlBuilder(view: Address['view']): (context: ContextId) => string
 /**
  * Builds the URL of each view. Each segment is encoded once, so any Kubernetes name is safe.
  * Legacy keys: `place` and `scratch` (view parameters), `question` (admission query), `looks` (log display).
- * Legacy view IDs: `journal` (History), `fleet` (Clusters), `scratchpad` (Playground), `whatif` (Trace).
+ * Legacy view IDs: `journal` (History), `fleet` (Drift), `scratchpad` (Playground), `whatif` (Trace).
  */
 export const urlFor = {
   /** A view of a context with its default parameters. */
@@ -49,7 +50,8 @@ export const urlFor = {
   usage: createUrlBuilder('usage'),
   drafts: createUrlBuilder('drafts'),
   history: createUrlBuilder('journal'),
-  clusters: createUrlBuilder('fleet'),
+  drift: (params: Partial<DriftParams> = {}): string =>
+    formatAddress({ view: 'drift', params: { ...parseDriftParams(new URLSearchParams()), ...params } }),
   explorer: (context: ContextId, params: Partial<ExplorerParams> = {}): string =>
     formatAddress({ view: 'explorer', context, place: { ...defaultExplorerParams, ...params } }),
   edit: (context: ContextId, draft: string): string => formatAddress({ view: 'edit', context, draft }),

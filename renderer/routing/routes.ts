@@ -7,6 +7,7 @@ import {
 } from './admissionParams.ts'
 import { type AdmissionQuery, formatAdmissionQuery, parseAdmissionQuery } from './admissionQuery.ts'
 import { formatCompareParams, parseCompareParams } from './compareParams.ts'
+import { drift } from './driftRoute.ts'
 import { formatExplorerParams, parseExplorerParams } from './explorerParams.ts'
 import { formatListQuery, parseListQuery } from './listQuery.ts'
 import { formatLogParams, logTargetKey, parseLogParams } from './logParams.ts'
@@ -100,7 +101,9 @@ export type NetworkParams = Readonly<Record<(typeof networkFields)[number], stri
  * holds a view's parameters, `question` an admission query and `scratch` the Playground's parameters.
  */
 export const routes = {
+  /** The Clusters page. */
   contexts,
+  drift,
   settings,
   diagnostics,
   /** Redirects to the context's active tab. */
@@ -131,7 +134,7 @@ export const routes = {
   access: contextRoute('access', nestedParams(accessFields)),
   /** `cell` is two namespaces, as `FROM/TO`. `focus` is the workload or policy whose peers are shown. */
   network: contextRoute('network', nestedParams(networkFields)),
-  /** The Clusters view. */
+  /** Redirects to Drift, with the context as the reference. */
   fleet: contextRoute('fleet'),
   drafts: contextRoute('drafts'),
   /** The History view. */

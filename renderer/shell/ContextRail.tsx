@@ -12,7 +12,7 @@ import {
   type Tone,
   Tooltip,
 } from '#renderer/components/ui/index.ts'
-import { type Address, navigate, urlFor } from '#renderer/routing/index.ts'
+import { type Address, getTabIdentity, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { callContextMethod } from './actions.ts'
 import styles from './ContextRail.module.css'
@@ -55,7 +55,7 @@ interface RailButtonProps {
 }
 
 function RailButton({ label, icon, view, current }: RailButtonProps) {
-  const isCurrent = current.view === view
+  const isCurrent = getTabIdentity(current) === view
   return (
     <Tooltip text={label}>
       <button

@@ -4,6 +4,7 @@ import { ProblemWatchers } from '#renderer/components/problems/ProblemWatchers.t
 import { KeyOverridesContext } from '#renderer/components/ui/index.ts'
 import {
   AddContextDialogs,
+  GroupConsentDialog,
   OpenContextDialog,
   SignInPrompts,
   useOpenContext,
@@ -103,6 +104,7 @@ export function Shell() {
         />
         <OpenContextDialog opener={opener} />
         <OpenContextDialog opener={backgroundOpener} />
+        <GroupConsentDialog />
         <AddContextDialogs />
         <SignInPrompts />
         <RequestedDialogs />

@@ -4,7 +4,7 @@ import { createPolicy } from '#renderer/components/panels/create.ts'
 import { openEditor } from '#renderer/components/panels/review.ts'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
-import { showAddDialog } from '#renderer/features/contexts/index.ts'
+import { openGroup, showAddDialog } from '#renderer/features/contexts/index.ts'
 import { getViewActions, kindKey } from '#renderer/features/resources/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { currentSettings } from '#renderer/platform/live/index.ts'
@@ -28,7 +28,13 @@ import { getDefaultUrl, getNavViews, type View } from './viewRegistry.ts'
 /** Returns the global palette actions and those for the active context. */
 export function getActionItems(context: ContextId | null, showShortcuts: () => void): readonly PaletteItem[] {
   const globalActions = [
-    action('All contexts', ['home', 'ctx'], () => navigate(urlFor.contexts())),
+    action('All contexts', ['home', 'ctx', 'clusters', 'groups'], () => navigate(urlFor.contexts())),
+    ...(currentSettings()?.clusterGroups ?? []).map(group =>
+      action(`Open group ${group.name}`, [], () => {
+        openGroup(group)
+        navigate(urlFor.contexts())
+      }),
+    ),
     action('Open snapshot or YAML…', ['dump', 'snapshot', 'must-gather', 'file', 'zip'], () =>
       showAddDialog('snapshot'),
     ),
@@ -53,7 +59,11 @@ export function getActionItems(context: ContextId | null, showShortcuts: () => v
     action('File transfers', ['transfers', 'cp', 'copy files'], () => showInDock('transfers')),
     action('Copy link', ['link', 'url'], copyCurrentLink),
   ]
-  if (context === null) return globalActions
+  if (context === null)
+    return [
+      action('Drift', ['compare clusters', 'differences'], () => navigate(urlFor.drift())),
+      ...globalActions,
+    ]
   return [
     ...getNavViews().map(view => toViewItem(view, context)),
     action('Apply YAML…', ['apply', 'kubectl apply', 'manifest'], () =>
@@ -84,7 +94,7 @@ export function getActionItems(context: ContextId | null, showShortcuts: () => v
   ]
 }
 
-export function toViewItem(view: View, context: ContextId): PaletteItem {
+function toViewItem(view: View, context: ContextId): PaletteItem {
   const { id, title, nav, keywords = [] } = view
   const getUrl = () =>
     (id === 'compare' ? getCompareUrl(context) : null) ?? getLastUrl(context, getDefaultUrl(view, context))

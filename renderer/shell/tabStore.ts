@@ -180,6 +180,7 @@ export function usePersistTabs(address: Address, isPermanent: boolean): boolean 
   useEffect(() => {
     if (!isRestored || !('context' in address)) return
     if (address.view === 'start') navigate(getContextUrl(address.context), { replace: true })
+    else if (address.view === 'fleet') redirectToDrift(address.context, formatAddress(address))
     else visitTab(address.context, formatAddress(address), isPermanent)
   }, [isRestored, address, isPermanent])
   useEffect(() => {
@@ -187,6 +188,14 @@ export function usePersistTabs(address: Address, isPermanent: boolean): boolean 
     return saveOnChange(store.subscribe, () => saveTabs(store.getState().contexts))
   }, [isRestored])
   return isRestored
+}
+
+/** Also closes a saved tab with this address, which would otherwise redirect every visit to its context. */
+function redirectToDrift(context: ContextId, address: string): void {
+  const tabs = tabsOf(store.getState(), context)
+  const index = tabs.addresses.indexOf(address)
+  if (index >= 0) setTabs(context, closeTab(tabs, index))
+  navigate(urlFor.drift({ reference: context }), { replace: true })
 }
 
 function addSavedTabs(saved: Settings['tabs']): void {

@@ -5,11 +5,10 @@ import { useContextList, useDiscovery, useNamespaces, useSessions } from '#rende
 import { getDefaultListUrl, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { type ContextId, kindNames, pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
-import { getActionItems, toViewItem } from './actions.ts'
+import { getActionItems } from './actions.ts'
 import type { PaletteItem } from './palette.ts'
 import { getContextUrl, getLastUrl } from './tabStore.ts'
 import { getGroupIfAmbiguous, joinParts } from './tabTitles.ts'
-import { viewOf } from './viewRegistry.ts'
 
 export interface PaletteItemOptions {
   readonly context: ContextId | null
@@ -35,12 +34,7 @@ export function usePaletteItems(
       context === null
         ? []
         : getPreferredKinds(discovery?.resources ?? []).map(kind => toKindItem(context, kind))
-    const readySession = sessions?.find(({ phase }) => phase === 'ready')
-    // The Clusters view (route ID `fleet`) spans contexts, so it is offered even if no context is active.
-    const clustersView = viewOf({ view: 'fleet' })
-    const clustersItems =
-      context === null && readySession && clustersView ? [toViewItem(clustersView, readySession.context)] : []
-    return [...kinds, ...contexts, ...clustersItems, ...getActionItems(context, showShortcuts)]
+    return [...kinds, ...contexts, ...getActionItems(context, showShortcuts)]
   }, [contextList, sessions, discovery, context, openContext, showShortcuts])
   const { names, incompleteContexts } = useNamespaces(context === null ? [] : [context])
   const namespaces = incompleteContexts.length === 0 && names.length > 0 ? names : null

@@ -15,9 +15,10 @@ import {
   Waypoints,
   Webhook,
 } from 'lucide-react'
+import type { ReactNode } from 'react'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { ContextsView, showAddDialog } from '#renderer/features/contexts/index.ts'
-import type { AdmissionQuery } from '#renderer/routing/index.ts'
+import { ClustersPage, openContexts, showAddDialog } from '#renderer/features/contexts/index.ts'
+import type { AdmissionQuery, DriftParams } from '#renderer/routing/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { lazyView } from './lazyView.tsx'
 import { DraftsBadge, FindingsBadge, ProblemsBadge } from './NavItem.tsx'
@@ -139,11 +140,12 @@ registerView('scratchpad', {
     <PlaygroundView context={context} input={scratch} query={question} />
   ),
 })
+// `usePersistTabs` redirects this route to the Drift tab of the Clusters page.
 registerView('fleet', {
-  title: 'Clusters',
+  title: 'Drift',
   nav: policiesNav,
-  keywords: ['fleet', 'compare policies', 'drift'],
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).ClustersView),
+  keywords: ['fleet', 'compare clusters', 'compare policies', 'differences'],
+  component: () => null,
 })
 
 registerView('webhooks', {
@@ -199,7 +201,7 @@ const CompareView = lazyView(
 registerView('compare', {
   title: 'Compare',
   nav: { group: 'Tools', title: 'Compare', icon: GitCompare },
-  keywords: ['diff', 'drift'],
+  keywords: ['diff'],
   tabTitle: ({ compare }) => ({ detail: getCompareDetail(compare) }),
   component: ({ context, compare }) => <CompareView context={context} params={compare} />,
 })
@@ -256,7 +258,12 @@ registerView('edit', {
   component: address => <EditView {...address} onDone={() => closeTabAndReturn(address.context, address)} />,
 })
 
-registerView('contexts', { title: 'Contexts', component: ContextsView })
+const DriftView = lazyView(async () => (await import('#renderer/features/drift/DriftView.tsx')).DriftView)
+function HomePage({ params }: { readonly view: string; readonly params?: DriftParams }): ReactNode {
+  return <ClustersPage drift={params ? <DriftView params={params} onOpen={openContexts} /> : null} />
+}
+registerView('contexts', { title: 'Clusters', component: HomePage })
+registerView('drift', { title: 'Drift', component: HomePage })
 const SettingsView = lazyView(
   async () => (await import('#renderer/features/settings/SettingsView.tsx')).SettingsView,
 )

@@ -48,6 +48,8 @@ interface MatrixProps {
   readonly cornerLabel: string
   /** Uses a narrower row header column. */
   readonly isNarrow?: boolean
+  /** In pixels. If set, cells show their label after the mark, and column titles are horizontal. */
+  readonly columnWidth?: number
   readonly rows: readonly MatrixHeader[]
   readonly columns: readonly MatrixHeader[]
   /** Called only for visible cells. */
@@ -74,10 +76,10 @@ export function MarkLabel({ mark, label }: { readonly mark: Mark; readonly label
 
 /** A virtualized grid that shows a status symbol in each cell. */
 export function Matrix(props: MatrixProps): ReactNode {
-  const { rows, columns, active, onActiveChange, onOpen } = props
+  const { rows, columns, active, onActiveChange, onOpen, columnWidth = cellSize } = props
   const id = useId()
   const grid = useRef<HTMLDivElement>(null)
-  const { top, bottom, left, right } = useVisibleRange(grid, active)
+  const { top, bottom, left, right } = useVisibleRange(grid, active, columnWidth)
   const isActiveRendered =
     active.row >= top && active.row < bottom && active.column >= left && active.column < right
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -101,14 +103,16 @@ export function Matrix(props: MatrixProps): ReactNode {
     else if (row >= 0 && column >= -1) onActiveChange({ row, column: column < 0 ? active.column : column })
   }
   const contentStyle = {
-    width: `calc(var(--header-width) + ${columns.length * cellSize}px)`,
-    '--skipped-width': `${left * cellSize}px`,
+    width: `calc(var(--header-width) + ${columns.length * columnWidth}px)`,
+    '--column-width': `${columnWidth}px`,
+    '--skipped-width': `${left * columnWidth}px`,
   }
   return (
     <div
       ref={grid}
       className={styles.matrix}
       data-narrow={props.isNarrow}
+      data-labeled={props.columnWidth && true}
       role="grid"
       aria-label={props.label}
       aria-rowcount={rows.length + 1}
@@ -146,15 +150,12 @@ function MatrixHead({
   left,
   right,
   onOpenColumn,
+  columnWidth,
 }: VisibleColumnsProps): ReactNode {
-  const maxTitleLength = Math.max(...columns.map(({ title }) => title.length))
+  const titleWidth = Math.max(...columns.map(({ title }) => title.length)) * 6.6 + 20
+  const height = columnWidth ? Math.ceil((titleWidth * 1.1) / columnWidth) * 15 + 13 : titleWidth
   return (
-    <div
-      role="row"
-      aria-rowindex={1}
-      className={styles.head}
-      style={{ height: Math.min(150, maxTitleLength * 6.6 + 20) }}
-    >
+    <div role="row" aria-rowindex={1} className={styles.head} style={{ height: Math.min(150, height) }}>
       <div role="columnheader" aria-colindex={1} className={styles.corner}>
         {cornerLabel}
       </div>
@@ -205,10 +206,12 @@ function MatrixRow(props: MatrixRowProps): ReactNode {
             aria-colindex={left + offset + 2}
             aria-label={`${title}: ${label}`}
             aria-selected={isActive}
-            title={`${label}. ${detail}`}
+            title={detail === '' ? label : `${label}. ${detail}`}
             className={styles.cell}
             data-mark={mark}
-          />
+          >
+            {props.columnWidth && <span className="truncated">{label}</span>}
+          </div>
         )
       })}
     </div>
@@ -233,7 +236,11 @@ function getCellForKey(
 }
 
 /** The rows and columns to render. Also keeps the active cell in view. */
-function useVisibleRange(grid: RefObject<HTMLElement | null>, { row, column }: MatrixCell) {
+function useVisibleRange(
+  grid: RefObject<HTMLElement | null>,
+  { row, column }: MatrixCell,
+  columnWidth: number,
+) {
   const [range, setRange] = useState({ top: 0, bottom: 0, left: 0, right: 0 })
   useLayoutEffect(() => {
     const element = grid.current
@@ -248,35 +255,36 @@ function useVisibleRange(grid: RefObject<HTMLElement | null>, { row, column }: M
     const measure = (): void => {
       if (element.clientHeight === 0) return
       const [width, height] = getCellArea()
-      const [top, bottom] = getVisibleSpan(element.scrollTop, height)
-      const [left, right] = getVisibleSpan(element.scrollLeft, width)
+      const [top, bottom] = getVisibleSpan(element.scrollTop, height, cellSize)
+      const [left, right] = getVisibleSpan(element.scrollLeft, width, columnWidth)
       const next = { top, bottom, left, right }
       setRange(previous => (JSON.stringify(previous) === JSON.stringify(next) ? previous : next))
     }
-    const [width, height] = getCellArea()
-    element.scrollTo(
-      getRevealOffset(element.scrollLeft, width, column),
-      getRevealOffset(element.scrollTop, height, row),
-    )
-    measure()
-    const observer = new ResizeObserver(measure)
+    const reveal = (): void => {
+      const [width, height] = getCellArea()
+      element.scrollTo(
+        getRevealOffset(element.scrollLeft, width, column, columnWidth),
+        getRevealOffset(element.scrollTop, height, row, cellSize),
+      )
+      measure()
+    }
+    reveal()
+    // A labeled matrix shrinks when the details of its active cell open.
+    const observer = new ResizeObserver(columnWidth === cellSize ? measure : reveal)
     observer.observe(element)
     element.addEventListener('scroll', measure, { passive: true })
     return () => {
       observer.disconnect()
       element.removeEventListener('scroll', measure)
     }
-  }, [grid, row, column])
+  }, [grid, row, column, columnWidth])
   return range
 }
 
-function getVisibleSpan(offset: number, length: number): readonly [number, number] {
-  return [
-    Math.max(0, Math.floor(offset / cellSize) - overscan),
-    Math.ceil((offset + length) / cellSize) + overscan,
-  ]
+function getVisibleSpan(offset: number, length: number, size: number): readonly [number, number] {
+  return [Math.max(0, Math.floor(offset / size) - overscan), Math.ceil((offset + length) / size) + overscan]
 }
 
-function getRevealOffset(offset: number, length: number, index: number): number {
-  return Math.min(index * cellSize, Math.max(offset, (index + 1) * cellSize - length))
+function getRevealOffset(offset: number, length: number, index: number, size: number): number {
+  return Math.min(index * size, Math.max(offset, (index + 1) * size - length))
 }

@@ -1,6 +1,5 @@
 /** The admission views: Policies and its tabs, Webhooks, Trace, Findings, and the Admission tab of an object. */
 export { AuditView } from './audit/AuditView.tsx'
-export { ClustersView } from './clusters/ClustersView.tsx'
 export { CoverageView } from './coverage/CoverageView.tsx'
 export { NamespaceCoverage } from './coverage/NamespaceCoverage.tsx'
 export { FindingsView } from './findings/FindingsView.tsx'

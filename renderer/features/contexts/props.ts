@@ -1,7 +1,7 @@
 import type { ContextList } from '#shared/ipc/index.ts'
 import type { ContextOpener } from './useOpenContext.tsx'
 
-/** Props shared by the start page's header and table. */
+/** The state of the list of contexts. */
 export interface ContextListProps {
   readonly list: ContextList
   readonly filter: string

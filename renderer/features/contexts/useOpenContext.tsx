@@ -56,10 +56,10 @@ export function OpenContextDialog({ opener }: { readonly opener: ContextOpener }
   )
 }
 
-type PromptProps = ContextOpener & { readonly entry: ContextEntry }
+type PromptProps = Pick<ContextOpener, 'consent' | 'cancel'> & { readonly entry: ContextEntry }
 
 /** Asks for one-time consent to use credentials from another file or to run a credential plugin. */
-function ConsentDialog({ entry, cancel, consent }: PromptProps) {
+export function ConsentDialog({ entry, cancel, consent }: PromptProps) {
   const usesOtherFiles = entry.mergeNotes.length > 0
   return (
     <ConfirmDialog

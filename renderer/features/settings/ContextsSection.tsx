@@ -60,7 +60,7 @@ function PerContextSettings({ settings, contexts }: PerContextSettingsProps) {
     <Section title="Per-context settings" subtitle={String(ids.size)}>
       <Note>
         Set a context's alias, color, read-only mode and default namespaces in its details on the{' '}
-        <a href={urlFor.contexts()}>Contexts page</a>.
+        <a href={urlFor.contexts()}>Clusters page</a>.
       </Note>
       <SettingsList label="Per-context settings">
         {sortedIds.map(id => (

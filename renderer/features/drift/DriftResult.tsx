@@ -1,0 +1,102 @@
+import type { ReactNode } from 'react'
+import {
+  Banner,
+  Button,
+  EmptyState,
+  NoMatches,
+  ScrollGroup,
+  Select,
+  StatusIcon,
+} from '#renderer/components/ui/index.ts'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
+import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
+import viewStyles from '#renderer/components/view/View.module.css'
+import { useContextLabels, useStream } from '#renderer/platform/live/index.ts'
+import { driftCategories, summarizeDrift } from '#shared/drift/table.ts'
+import type { DriftMatrix } from '#shared/drift/types.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { DriftGrid, type DriftProps } from './DriftGrid.tsx'
+import { filterItems } from './driftRows.ts'
+
+interface DriftResultProps extends DriftProps {
+  /** The chosen contexts that are not compared, except those in `closed`. */
+  readonly skipped: DriftMatrix['incomplete']
+  readonly closed: readonly ContextId[]
+}
+
+export function DriftResult({ skipped, closed, ...props }: DriftResultProps): ReactNode {
+  const { contexts, params, onChange } = props
+  const { includeSame, category, filter } = params
+  const { value, error } = useStream('drift.matrix', { contexts: [...contexts], includeSame })
+  const matrix = error === null ? value : null
+  const gaps = [...skipped, ...(matrix?.incomplete ?? [])]
+  const incomplete = [...gaps, ...closed.map(context => ({ context, message: 'Not open.' }))]
+  const verdict = matrix && summarizeDrift({ ...matrix, incomplete })
+  const allItems = matrix?.items ?? []
+  const items = filterItems(allItems, params)
+  const categories = Object.entries(driftCategories).map(([id, title]) => ({
+    id,
+    label: `${title} (${allItems.filter(item => item.category === id).length})`,
+  }))
+  return (
+    <>
+      <div className={viewStyles.toolbar}>
+        <h2 className="card-title tight-row hide-empty" aria-live="polite">
+          {verdict && <StatusIcon tone={verdict.tone} />}
+          {verdict?.headline}
+        </h2>
+        <span className="spacer" />
+        <TextFilter label="Filter objects" value={filter} onChange={text => onChange({ filter: text })} />
+        <Select
+          label="Category"
+          options={[{ id: '', label: 'all' }, ...categories]}
+          value={category}
+          onChange={id => onChange({ category: id })}
+        />
+        <Button isPressed={includeSame} onPress={() => onChange({ includeSame: !includeSame })}>
+          Show identical
+        </Button>
+      </div>
+      <Gaps gaps={gaps} />
+      {items.length > 0 ? (
+        <DriftGrid {...props} items={items} />
+      ) : matrix === null || matrix.isLoading ? (
+        <LoadingOrError noun="the comparison" error={error} />
+      ) : allItems.length > 0 ? (
+        <NoMatches
+          title="No objects match the filter"
+          onReset={() => onChange({ filter: '', category: '' })}
+        />
+      ) : (
+        <EmptyState
+          title={incomplete.length > 0 ? 'No differences in what could be read' : 'No differences'}
+          detail={`Compared ${pluralize(matrix.sameCount, 'object')} in ${pluralize(contexts.length, 'cluster')}.`}
+        />
+      )}
+    </>
+  )
+}
+
+function Gaps({ gaps }: { readonly gaps: DriftMatrix['incomplete'] }): ReactNode {
+  const getLabel = useContextLabels()
+  const lines = [...new Set(gaps.map(({ context, message }) => `${getLabel(context)}: ${message}`))]
+  if (lines.length === 0) return null
+  const clusterCount = new Set(gaps.map(({ context }) => context)).size
+  return (
+    <ScrollGroup className="notice-list" aria-label="Not compared">
+      <Banner tone="unknown">
+        {lines.length === 1 ? (
+          `Incomplete. ${lines[0]}`
+        ) : (
+          <details>
+            <summary>{`Incomplete: some objects in ${pluralize(clusterCount, 'cluster')} could not be read`}</summary>
+            {lines.map(line => (
+              <p key={line}>{line}</p>
+            ))}
+          </details>
+        )}
+      </Banner>
+    </ScrollGroup>
+  )
+}
