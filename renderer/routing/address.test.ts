@@ -8,10 +8,23 @@ const eksContext = 'arn:aws:eks:eu-central-1:1234:cluster/shop#/home/me/.kube/co
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 describe('formatAddress and parseAddress', () => {
-  // Released names: the views `fleet`, `scratchpad` and `whatif` are Clusters, Playground and Trace. `place` and
+  // Released names: the views `fleet`, `scratchpad` and `whatif` are Drift, Playground and Trace. `place` and
   // `scratch` hold a view's parameters, `question` an admission query and `looks` the log display options.
   const addresses: readonly Address[] = [
     { view: 'contexts' },
+    {
+      view: 'drift',
+      params: {
+        reference: eksContext,
+        contexts: ['a,b', '/home/me/config#c&d'],
+        group: 'west coast',
+        item: 'helm/shop/cart',
+        column: 'a,b',
+        category: 'helm',
+        filter: 'a b',
+        includeSame: true,
+      },
+    },
     { view: 'settings' },
     { view: 'settings', section: 'editor' },
     { view: 'start', context: eksContext },

@@ -118,13 +118,13 @@ test('explains missing permissions in lists, the Overview and the admission view
   await navigation.getByRole('link', { name: 'Webhooks' }).click()
   await expect(page.getByRole('main')).toContainText(/no permission|could not load|forbidden/i)
   await expectAccessible(page)
-  // `fleet` is the URL of the multi-cluster view.
-  await goTo(page, 'fleet')
-  await expect(page.getByRole('main')).toContainText('Could not load policies and webhooks')
-  await openSection(page, 'Violations')
+  await goTo(page, 'audit')
   await page.getByRole('button', { name: 'Run audit' }).click()
   await expect(page.getByRole('main')).toContainText('Could not load policies')
   await expectAccessible(page)
+  await page.getByRole('button', { name: 'All contexts' }).click()
+  const counts = page.getByRole('table', { name: 'Clusters' }).getByRole('link', { name: /^Unknown/ })
+  await expect(counts).toHaveCount(4)
 })
 
 test('renders hostile cluster content as plain text', async ({ page, open }) => {

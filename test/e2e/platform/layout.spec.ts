@@ -39,8 +39,9 @@ const auditPolicy = [
 
 /** URL suffixes for each route. Unlisted routes are visited without parameters. */
 const routeSuffixes: Readonly<Record<string, readonly string[]>> = {
-  // Skipped: `start` redirects, and `pipeline` is an alias of the Trace view (`whatif`).
+  // Skipped: `start` and `fleet` redirect, and `pipeline` is an alias of the Trace view (`whatif`).
   start: [],
+  fleet: [],
   pipeline: [],
   map: ['?namespace=', '?namespace=boutique'],
   helm: ['', '?namespace=shop&name=checkout'],

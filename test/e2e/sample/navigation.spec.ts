@@ -58,13 +58,15 @@ test('navigates with the sidebar and preview tabs', async ({ page, open }) => {
         Coverage: 'coverage',
         Violations: 'audit',
         Playground: 'scratchpad',
-        Clusters: 'fleet',
       },
       APIs: { APIs: 'apis', Upgrade: 'upgrade' },
       Changes: { Drafts: 'drafts', History: 'journal' },
     })) {
       await openInSidebar(page, ...(entry === 'Changes' ? ['Tools', entry] : [entry]))
-      await expect(sectionTabs(page).getByRole('link')).toHaveText(Object.keys(paths))
+      await expect(sectionTabs(page).getByRole('link')).toHaveText([
+        ...Object.keys(paths),
+        ...(entry === 'Policies' ? ['Drift'] : []),
+      ])
       for (const [title, path] of Object.entries(paths)) {
         await openSection(page, title)
         await expect(page).toHaveURL(new RegExp(`/${path}($|\\?)`))
