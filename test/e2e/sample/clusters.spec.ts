@@ -70,7 +70,11 @@ test('opens a group a few contexts at a time, and contacts no other context', as
     command: 'no-such-plugin',
     interactiveMode: 'Never',
   }
-  const added = await writeTestFile('added', server.toKubeconfig(['declined', 'allowed'], { exec }))
+  const added = await writeTestFile(
+    'added',
+    // Credentials are sent only over TLS.
+    server.toKubeconfig(['declined', 'allowed'], { exec }).replaceAll('http:', 'https:'),
+  )
   const contexts = [
     ...[...members, 'gone'].map(name => `${kubeconfig}#${name}`),
     `${added}#declined`,

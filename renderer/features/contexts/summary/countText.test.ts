@@ -11,7 +11,7 @@ const clean: ClusterProblems = {
   staleSince: null,
   unreadable: [],
 }
-const failing = { problems: [{ state: 'failed' } as ClusterProblem], total: 3 }
+const failing = { problems: [{ state: 'degraded' } as ClusterProblem], total: 3 }
 const unreadable = [{ kind: 'Pod', error: { kind: 'denied', message: 'Forbidden' } }] as const
 
 it.each<[string, Partial<ClusterProblems> | null, string, string | undefined]>([
