@@ -3,7 +3,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 
 /**
- * Adds kubeconfig files and shows the Contexts page.
+ * Adds kubeconfig files and shows the Clusters page.
  * @throws AppError for the first file that cannot be added
  */
 export async function addKubeconfigs(paths: readonly string[]): Promise<void> {
