@@ -7,7 +7,7 @@ export interface ClusterCount {
   readonly count: number | null
   /** Absent if the count is neither good nor bad. */
   readonly tone?: 'good' | 'warning' | 'bad' | 'unknown' | undefined
-  /** Shown after the count, such as `2 high`. */
+  /** Shown after the count, such as `of 30`. */
   readonly note?: string
   /** What could not be read, or is out of date. */
   readonly gaps: readonly string[]

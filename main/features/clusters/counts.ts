@@ -22,7 +22,7 @@ export function countFindings(view: FindingsView, scan: ExtraFindings): ClusterC
   if (isRunning) gaps.push('Some checks are still running.')
   const count = findings.length + omitted
   const highCount = findings.filter(({ severity }) => severity === 'high').length
-  if (highCount > 0) return { count, gaps, tone: 'bad', note: `${highCount} high` }
+  if (highCount > 0) return { count, gaps, tone: 'bad', note: `(${highCount} high)` }
   if (findings.some(({ severity }) => severity === 'medium')) return { count, gaps, tone: 'warning' }
   return { count, gaps, tone: count === 0 ? 'good' : undefined }
 }
@@ -55,7 +55,7 @@ function getEnforcement(policy: CatalogPolicy, { namespaces }: PolicyCatalog): C
   return state
 }
 
-export function countUpgradeBlockers({ issues, incomplete, tone, to }: KubernetesReport): ClusterCount {
+export function countUpgradeBlockers({ issues, incomplete, tone, from, to }: KubernetesReport): ClusterCount {
   const count = issues.filter(({ isBreaking }) => isBreaking).length
-  return { count, tone, note: `for 1.${to}`, gaps: incomplete }
+  return { count, tone, note: from === null ? '' : `for 1.${to}`, gaps: incomplete }
 }

@@ -28,7 +28,9 @@ export function MultiSelect(props: MultiSelectProps) {
   const { label, selected, placeholder } = props
   return (
     <DialogTrigger>
-      <DropdownButton label={`${label}: ${selected.length === 0 ? placeholder : selected.join(', ')}`}>
+      <DropdownButton
+        label={`${label}: ${selected.length === 0 ? placeholder : getSelectedLabels(props).join(', ')}`}
+      >
         {label}
         {!props.isSelectionHidden && <span className={styles.value}>{formatSelection(props)}</span>}
       </DropdownButton>
@@ -117,8 +119,12 @@ function toggleId(selected: readonly string[], id: string): readonly string[] {
   return selected.includes(id) ? selected.filter(other => other !== id) : [...selected, id]
 }
 
-function formatSelection({ options, selected, placeholder }: MultiSelectProps): string {
-  if (selected.length === 0) return placeholder
-  const names = selected.map(id => options.find(option => option.id === id)?.label ?? id)
+function getSelectedLabels({ options, selected }: MultiSelectProps): readonly string[] {
+  return selected.map(id => options.find(option => option.id === id)?.label ?? id)
+}
+
+function formatSelection(props: MultiSelectProps): string {
+  const names = getSelectedLabels(props)
+  if (names.length === 0) return props.placeholder
   return names.length <= 2 ? names.join(', ') : `${names.slice(0, 2).join(', ')}, +${names.length - 2}`
 }

@@ -4,6 +4,7 @@ import { Button, EmptyState, IconButton, Tabs } from '#renderer/components/ui/in
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
+import { TryInClusterButton } from '#renderer/components/view/TryInClusterButton.tsx'
 import { useContextLabels, useSettings, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { compare, diffLines } from '#shared/diff/index.ts'
@@ -18,9 +19,16 @@ interface CellProps extends ContextProps {
   readonly cell: DriftCell
 }
 
+interface DriftDetailProps extends CellProps {
+  /** A cell's fingerprint changes while it loads, so a mark would not last. */
+  readonly isLoading: boolean
+  readonly onClose: () => void
+}
+
 /** The differences in one cell. Each has its own diff, because each can be in a different object. */
-export function DriftDetail({ onClose, ...props }: CellProps & { readonly onClose: () => void }): ReactNode {
-  const { context, item, cell } = props
+export function DriftDetail({ isLoading, onClose, ...props }: DriftDetailProps): ReactNode {
+  const { context, reference, item, cell } = props
+  const { ref } = item.object
   const expected = useSettings()?.expectedDrift ?? {}
   const [chosenIndex, setChosenIndex] = useState(0)
   const index = chosenIndex < cell.differences.length ? chosenIndex : 0
@@ -30,8 +38,17 @@ export function DriftDetail({ onClose, ...props }: CellProps & { readonly onClos
         <h3 className="item-title growing-cell">
           {formatObjectName(item.object)} <span className="hint-text regular">{item.object.kind}</span>
         </h3>
+        {ref !== null && (cell.state === 'missing' || cell.state === 'different') && (
+          <TryInClusterButton context={reference} object={ref} target={context} />
+        )}
+        {ref !== null && (cell.state === 'extra' || cell.state === 'different') && (
+          <TryInClusterButton context={context} object={ref} target={reference} />
+        )}
         {cell.fingerprint !== '' && (
-          <Button onPress={() => saveSettings({ expectedDrift: toggleExpected(expected, context, cell) })}>
+          <Button
+            isPending={isLoading}
+            onPress={() => saveSettings({ expectedDrift: toggleExpected(expected, context, cell) })}
+          >
             {cell.isExpected ? 'Unmark as expected' : 'Mark as expected'}
           </Button>
         )}
@@ -73,7 +90,9 @@ function ObjectDiff({
     () => sides && diffLines(compare(sides.reference ?? undefined, sides.object ?? undefined)),
     [sides],
   )
-  const links = cell.differences[index] ?? { reference: item.object, object: item.object }
+  // A cell is also the same if both clusters lack the object.
+  const common = sides?.object === null ? null : item.object
+  const links = cell.differences[index] ?? { reference: common, object: common }
   return (
     <>
       <div className="footnote-line">

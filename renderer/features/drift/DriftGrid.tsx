@@ -19,12 +19,13 @@ export interface DriftProps {
 
 interface DriftGridProps extends DriftProps {
   readonly items: readonly DriftItem[]
+  readonly isLoading: boolean
 }
 
 const minColumnWidth = 200
 
 /** The matrix, with the details of the selected cell below it. */
-export function DriftGrid({ contexts, items, params, onChange }: DriftGridProps): ReactNode {
+export function DriftGrid({ contexts, items, isLoading, params, onChange }: DriftGridProps): ReactNode {
   const [reference = '', ...others] = contexts
   const getLabel = useContextLabels()
   // The cursor stays on a cell after its details close.
@@ -79,7 +80,7 @@ export function DriftGrid({ contexts, items, params, onChange }: DriftGridProps)
           item && cell ? (
             <DriftDetail
               key={`${item.id} ${params.column}`}
-              {...{ item, cell, reference }}
+              {...{ item, cell, reference, isLoading }}
               context={params.column}
               onClose={close}
             />

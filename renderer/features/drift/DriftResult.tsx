@@ -60,7 +60,7 @@ export function DriftResult({ skipped, closed, ...props }: DriftResultProps): Re
       </div>
       <Gaps gaps={gaps} />
       {items.length > 0 ? (
-        <DriftGrid {...props} items={items} />
+        <DriftGrid {...props} items={items} isLoading={matrix?.isLoading ?? true} />
       ) : matrix === null || matrix.isLoading ? (
         <LoadingOrError noun="the comparison" error={error} />
       ) : allItems.length > 0 ? (

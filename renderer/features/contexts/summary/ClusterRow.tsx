@@ -7,6 +7,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useSession, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { ClusterCount } from '#shared/ipc/index.ts'
+import { parseMinorVersion } from '#shared/kube/index.ts'
 import { useOpenQueue } from '../groups/openQueue.ts'
 import { type ContextStatus, getSessionStatus } from '../rows.ts'
 import { countProblems, describeCount, loadingCount } from './countText.ts'
@@ -62,8 +63,10 @@ function Counts({ context, checkedAfter }: ClusterRowProps): ReactNode {
   return (
     <>
       <td className="no-wrap">
-        <AppLink to={urlFor.overview(context)}>{version ?? 'Unknown'}</AppLink>{' '}
-        {isSnapshot && <span className="secondary-text">snapshot</span>}
+        <AppLink to={urlFor.overview(context)}>
+          {parseMinorVersion(version) === null ? 'Unknown' : version}
+        </AppLink>{' '}
+        {isSnapshot && <span className="secondary-text">(snapshot)</span>}
       </td>
       <Count count={countProblems(problems)} to={urlFor.overview(context)} />
       <Count count={orError(value?.findings)} to={urlFor.findings(context)} />

@@ -2,7 +2,7 @@ import { type ReactNode, useState, useSyncExternalStore } from 'react'
 import { create } from 'zustand'
 import tableStyles from '#renderer/components/ui/DockTable.module.css'
 import { Button, DataTable, ScrollRegion, Select } from '#renderer/components/ui/index.ts'
-import { useOpenContexts, useSessions, useSettings } from '#renderer/platform/live/index.ts'
+import { findContextEntry, useOpenContexts, useSessions, useSettings } from '#renderer/platform/live/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from '../Contexts.module.css'
 import { type ClusterGroup, GroupDialog } from '../groups/GroupDialog.tsx'
@@ -92,7 +92,7 @@ function Toolbar({ group }: { readonly group: ClusterGroup | undefined }): React
         />
       )}
       {(group === undefined ? groups.slice(0, maxGroupButtons) : [group])
-        .filter(({ contexts }) => contexts.some(id => !openIds.includes(id)))
+        .filter(({ contexts }) => contexts.some(id => !openIds.includes(id) && findContextEntry(id) !== null))
         .map(closed => (
           <Button key={closed.name} onPress={() => openGroup(closed)}>{`Open ${closed.name}`}</Button>
         ))}
