@@ -1,4 +1,4 @@
-import { method, stateStream } from './define.ts'
+import { stateStream } from './define.ts'
 import { contextId, noParams, z } from './schemas.ts'
 
 /** One figure of the Clusters page. */
@@ -27,13 +27,5 @@ export const clusters = {
   'clusters.summary': stateStream<ClusterSummary>()(
     z.strictObject({ context: contextId, checkedAfter: z.number() }),
     noParams,
-  ),
-  /** Writes the result of `drift.export` to a new file in a local folder, and returns its path. */
-  'clusters.saveDrift': method<{ readonly path: string }>()(
-    z.strictObject({
-      text: z.string(),
-      format: z.enum(['csv', 'markdown']),
-      folder: z.string().min(1).max(4096),
-    }),
   ),
 }

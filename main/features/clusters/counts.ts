@@ -1,24 +1,22 @@
 import type { ClusterCount, FindingsView, KubernetesReport } from '#shared/ipc/index.ts'
-import { getSourceWarnings, type SourceLoadState } from '#shared/kube/index.ts'
+import { getSourceGaps, type SourceLoadState } from '#shared/kube/index.ts'
 import { toListEntries } from '#shared/policy/catalog/catalog.ts'
 import { computeCoverage } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogPolicy, CoverageState, PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import { type ExtraFindings, mergeFindings } from '#shared/policy/findings/view.ts'
+import { areFindingsSettled, type ExtraFindings, mergeFindings } from '#shared/policy/findings/view.ts'
 
 export const loadingCount: ClusterCount = { count: null, gaps: [] }
 
 const isLoading = (sources: readonly SourceLoadState[]): boolean =>
   sources.some(({ state }) => state === 'loading')
 
-const getGaps = (sources: readonly SourceLoadState[]): readonly string[] =>
-  getSourceWarnings(sources.filter(({ state }) => state !== 'notServed'))
-
 /** Counts the findings that the Findings view lists. */
 export function countFindings(view: FindingsView, scan: ExtraFindings): ClusterCount {
-  const { findings, omitted, sources, pendingCount, sampleRuns, engineGaps = [] } = mergeFindings(view, scan)
-  const isRunning = pendingCount > 0 || sampleRuns.done < sampleRuns.total || isLoading(sources)
+  const merged = mergeFindings(view, scan)
+  const { findings, omitted, sources, engineGaps = [] } = merged
+  const isRunning = !areFindingsSettled(merged) || isLoading(sources)
   if (isRunning && findings.length === 0) return loadingCount
-  const gaps = [...getGaps(sources), ...engineGaps, ...scan.notes]
+  const gaps = [...getSourceGaps(sources), ...engineGaps, ...scan.notes]
   if (isRunning) gaps.push('Some checks are still running.')
   const count = findings.length + omitted
   const highCount = findings.filter(({ severity }) => severity === 'high').length
@@ -31,7 +29,7 @@ export function countFindings(view: FindingsView, scan: ExtraFindings): ClusterC
 export function countEnforcedPolicies(catalog: PolicyCatalog): ClusterCount {
   if (isLoading(catalog.sources)) return loadingCount
   const states = catalog.policies.flatMap(toListEntries).map(({ policy }) => getEnforcement(policy, catalog))
-  const gaps = [...getGaps(catalog.sources)]
+  const gaps = [...getSourceGaps(catalog.sources)]
   if (catalog.isPartial) gaps.push('The snapshot may not include all policies.')
   if (states.includes('unknown')) gaps.push('The coverage of some policies is unknown.')
   const count = states.filter(state => state === 'enforced').length

@@ -1,7 +1,6 @@
 /** Reduces the findings, policies and upgrade check of a cluster to the counts on the Clusters page. */
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { combineStreams, mapStream, streamTask } from '#main/cluster/live/index.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { ClusterCount, ClusterSummary, FindingsView, Handlers, HandlersOf } from '#shared/ipc/index.ts'
 import { type CheckResult, ClusterChecks } from './checks.ts'
@@ -40,10 +39,6 @@ export function createClusterHandlers({
         ],
         parts => toSummary(Object.assign({}, ...parts)),
       )
-    },
-    'clusters.saveDrift': async ({ text, format, folder }) => {
-      const name = format === 'csv' ? 'drift.csv' : 'drift.md'
-      return { path: await writeNewFile({ folder, name, content: text, description: 'The comparison' }) }
     },
   }
 }

@@ -39,7 +39,9 @@ export interface MatrixCell {
 export interface MatrixHeader {
   readonly id: string
   readonly title: string
-  /** Shown after the title of a row. */
+  /** Follows the title of a row, and is cut off first. */
+  readonly subtitle?: string
+  /** Shown at the end of a row's header. */
   readonly detail?: string
 }
 
@@ -192,7 +194,10 @@ function MatrixRow(props: MatrixRowProps): ReactNode {
       data-active={row === active.row || undefined}
     >
       <div role="rowheader" aria-colindex={1} className={styles.header} title={header.title}>
-        <span className="truncated grow">{header.title}</span>
+        <span className="truncated grow">
+          {header.title}
+          {header.subtitle && <span className="caption-text">{` ${header.subtitle}`}</span>}
+        </span>
         <span className="caption-text no-wrap">{header.detail}</span>
       </div>
       {columns.slice(left, right).map(({ id, title }, offset) => {

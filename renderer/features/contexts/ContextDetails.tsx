@@ -14,6 +14,7 @@ import {
   Section,
   TimeAgo,
 } from '#renderer/components/ui/index.ts'
+import { ReportMenu } from '#renderer/components/view/ReportMenu.tsx'
 import { useSnapshot } from '#renderer/platform/live/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './ContextDetails.module.css'
@@ -54,6 +55,7 @@ export function ContextDetails({ selection }: { readonly selection: ContextActio
           {isOpen ? 'Switch to context' : entry.problem === undefined ? 'Open' : 'Show error'}
         </Button>
         {isOpen && <Button onPress={() => requestClose(entry.id)}>Close</Button>}
+        {isOpen && <ReportMenu contexts={[entry.id]} />}
         <Menu
           label={`Actions for ${entry.label}`}
           trigger={<DropdownButton>More</DropdownButton>}

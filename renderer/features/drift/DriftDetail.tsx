@@ -17,17 +17,13 @@ interface CellProps extends ContextProps {
   readonly reference: ContextId
   readonly item: DriftItem
   readonly cell: DriftCell
-}
-
-interface DriftDetailProps extends CellProps {
   /** A cell's fingerprint changes while it loads, so a mark would not last. */
   readonly isLoading: boolean
-  readonly onClose: () => void
 }
 
 /** The differences in one cell. Each has its own diff, because each can be in a different object. */
-export function DriftDetail({ isLoading, onClose, ...props }: DriftDetailProps): ReactNode {
-  const { context, reference, item, cell } = props
+export function DriftDetail({ onClose, ...props }: CellProps & { readonly onClose: () => void }): ReactNode {
+  const { context, reference, item, cell, isLoading } = props
   const { ref } = item.object
   const expected = useSettings()?.expectedDrift ?? {}
   const [chosenIndex, setChosenIndex] = useState(0)
@@ -82,6 +78,7 @@ function ObjectDiff({
   item,
   cell,
   index,
+  isLoading,
 }: CellProps & { readonly index: number }): ReactNode {
   const getLabel = useContextLabels()
   const { value, error } = useStream('drift.sides', { reference, context, item: item.id })
@@ -90,9 +87,9 @@ function ObjectDiff({
     () => sides && diffLines(compare(sides.reference ?? undefined, sides.object ?? undefined)),
     [sides],
   )
-  // A cell is also the same if both clusters lack the object.
-  const common = sides?.object === null ? null : item.object
-  const links = cell.differences[index] ?? { reference: common, object: common }
+  if (cell.state === 'same' && value?.length === 0 && !isLoading)
+    return <EmptyState title={`Not in ${getLabel(reference)} or ${getLabel(context)}`} />
+  const links = cell.differences[index] ?? { reference: item.object, object: item.object }
   return (
     <>
       <div className="footnote-line">

@@ -4,7 +4,7 @@ import { focusRows } from '#renderer/components/table/index.ts'
 import { SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
 import { useContextLabels } from '#renderer/platform/live/index.ts'
 import type { DriftParams } from '#renderer/routing/index.ts'
-import { describeCell } from '#shared/drift/table.ts'
+import { describeCell, isDrift } from '#shared/drift/table.ts'
 import type { DriftCell, DriftItem } from '#shared/drift/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { DriftDetail } from './DriftDetail.tsx'
@@ -22,7 +22,9 @@ interface DriftGridProps extends DriftProps {
   readonly isLoading: boolean
 }
 
-const minColumnWidth = 200
+const minColumnWidth = 220
+/** In a lower window, the tab scrolls. */
+const minHeight = 320
 
 /** The matrix, with the details of the selected cell below it. */
 export function DriftGrid({ contexts, items, isLoading, params, onChange }: DriftGridProps): ReactNode {
@@ -38,6 +40,13 @@ export function DriftGrid({ contexts, items, isLoading, params, onChange }: Drif
   const cellAreaWidth = useMinWidth(1400) ? 900 : 500
   const select = (next: MatrixCell): void =>
     onChange({ item: items[next.row]?.id ?? '', column: others[next.column] ?? '' })
+  // With many clusters, the cells that differ can be out of view.
+  const openDifference = (start: MatrixCell): void => {
+    const next =
+      items[start.row]?.cells.findIndex((other, index) => index >= start.column && isDrift(other)) ?? -1
+    const isSame = items[start.row]?.cells[start.column]?.state === 'same'
+    select(isSame && next >= 0 ? { ...start, column: next } : start)
+  }
   const close = (): void => {
     setClosedAt(cursor)
     onChange({ item: '', column: '' })
@@ -51,8 +60,9 @@ export function DriftGrid({ contexts, items, isLoading, params, onChange }: Drif
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the matrix and its details
-    <div className="pane" onKeyDown={onKeyDown}>
+    <div className="pane" style={{ minHeight }} onKeyDown={onKeyDown}>
       <SplitPane
+        isExpandable
         direction="rows"
         label="Resize comparison pane"
         initialPercent={58}
@@ -61,10 +71,11 @@ export function DriftGrid({ contexts, items, isLoading, params, onChange }: Drif
             label="Drift"
             cornerLabel={`Compared with ${getLabel(reference)}`}
             columnWidth={Math.max(minColumnWidth, Math.floor(cellAreaWidth / others.length))}
-            rows={items.map(({ id, object }) => ({
+            rows={items.map(({ id, object, cells }) => ({
               id,
               title: formatObjectName(object),
-              detail: object.kind === 'CustomResourceDefinition' ? 'CRD' : object.kind,
+              subtitle: object.kind === 'CustomResourceDefinition' ? 'CRD' : object.kind,
+              detail: others.length > 1 ? `${cells.filter(isDrift).length} of ${others.length}` : '',
             }))}
             columns={others.map(id => ({ id, title: getLabel(id) }))}
             cellAt={position => {
@@ -73,7 +84,8 @@ export function DriftGrid({ contexts, items, isLoading, params, onChange }: Drif
             }}
             active={{ row: Math.max(row, 0), column: Math.max(column, 0) }}
             onActiveChange={select}
-            onOpen={select}
+            onOpen={openDifference}
+            onOpenRow={index => openDifference({ row: index, column: 0 })}
           />
         }
         second={

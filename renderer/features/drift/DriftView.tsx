@@ -80,7 +80,6 @@ export function DriftView({ params, onOpen }: DriftViewProps): ReactNode {
           selected={others}
           onChange={ids => update({ reference, group: '', contexts: ids.length > 0 ? ids : [reference] })}
         />
-        <span className="spacer" />
         {canCompare && <DriftExport contexts={compared} />}
       </div>
       {closed.length > 0 && (

@@ -45,6 +45,5 @@ export {
   useIsViewActive,
   useStableValue,
   useStream,
-  useStreams,
   ViewActiveContext,
 } from './stream.ts'

@@ -261,8 +261,8 @@ test('shows how production differs from staging, and exports that', async ({ pag
   await test.step('saves all rows as CSV, whatever the filter', async () => {
     await page.getByRole('textbox', { name: 'Filter objects' }).fill('clusterrole')
     await expect(grid.getByRole('rowheader')).toHaveText([/^<i>staging-only/])
-    await page.getByRole('button', { name: 'Export', exact: true }).click()
-    await page.getByRole('menuitem', { name: 'Save as CSV…' }).click()
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await page.getByRole('menuitem', { name: 'CSV…' }).click()
     await page.getByRole('textbox', { name: 'Folder' }).fill(test.info().outputPath('export'))
     await page.keyboard.press('Enter')
     await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()

@@ -32,7 +32,7 @@ export function ClusterRow({ context, checkedAfter }: ClusterRowProps): ReactNod
   const { text, tone } = getStatus()
   const name = <BreakableName name={entry?.label ?? context} />
   return (
-    <tr>
+    <tr className="hover-row">
       <th scope="row" title={entry?.name}>
         <span className="inline-row medium break-anywhere">
           <span className="context-dot" data-context-color={entry?.color ?? 11} />

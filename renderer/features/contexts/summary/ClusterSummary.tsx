@@ -1,7 +1,7 @@
 import { type ReactNode, useState, useSyncExternalStore } from 'react'
 import { create } from 'zustand'
-import tableStyles from '#renderer/components/ui/DockTable.module.css'
 import { Button, DataTable, ScrollRegion, Select } from '#renderer/components/ui/index.ts'
+import { ReportMenu } from '#renderer/components/view/ReportMenu.tsx'
 import { findContextEntry, useOpenContexts, useSessions, useSettings } from '#renderer/platform/live/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from '../Contexts.module.css'
@@ -24,7 +24,7 @@ const columns = [
   'Enforced policies',
   'Upgrade blockers',
   'Checked',
-].map(title => ({ title }))
+].map(title => ({ title, headerClassName: 'sticky-header hint-text no-wrap' }))
 
 export function useChosenGroup(): ClusterGroup | undefined {
   const groupName = useSummaryStore(state => state.groupName)
@@ -52,7 +52,7 @@ export function ClusterSummary(): ReactNode {
       <Toolbar group={group} />
       {contexts.length > 0 && (
         <ScrollRegion className={styles.summary} aria-label="Cluster summary">
-          <DataTable className={tableStyles.table} caption="Clusters" columns={columns}>
+          <DataTable caption="Clusters" columns={columns}>
             <tbody>
               {contexts.map(context => (
                 <ClusterRow key={context} context={context} checkedAfter={isHidden ? null : checkedAfter} />
@@ -105,6 +105,7 @@ function Toolbar({ group }: { readonly group: ClusterGroup | undefined }): React
       {shownIds.length > 0 && (
         <Button onPress={() => useSummaryStore.setState({ checkedAfter: Date.now() })}>Check again</Button>
       )}
+      {shownIds.length > 0 && <ReportMenu contexts={group?.contexts ?? openIds} />}
       {edited !== null && (
         <GroupDialog group={edited} onSaved={chooseGroup} onClose={() => setEdited(null)} />
       )}
