@@ -52,7 +52,7 @@ test('navigates with the sidebar and preview tabs', async ({ page, open }) => {
   await test.step('views are grouped under their sidebar entry and keep their old URLs', async () => {
     // Maps each sidebar entry to its view titles and URL segments. Some segments are former view names.
     for (const [entry, paths] of Object.entries({
-      Overview: { Overview: 'overview', Events: 'events', Usage: 'usage' },
+      Overview: { Overview: 'overview', Events: 'events', Timeline: 'timeline', Usage: 'usage' },
       Policies: {
         Policies: 'policies',
         Coverage: 'coverage',
