@@ -39,16 +39,26 @@ const describeGap = (summary: string): PartDifference => ({
 const unknown = (gap: string): Comparison => ({ state: 'unknown', differences: [describeGap(gap)] })
 const qualifiedName = ({ link }: Part): string => [link.namespace, link.name].filter(Boolean).join('/')
 
-export class ClusterPair {
+const pairs = new WeakMap<Profile, WeakMap<Profile, ClusterPair>>()
+
+/** Reuses the results for a cluster that has not changed. */
+export function getClusterPair(reference: Profile, profile: Profile, referenceName: string): ClusterPair {
+  const byProfile = getOrCreate(pairs, reference, () => new WeakMap<Profile, ClusterPair>())
+  if (byProfile.get(profile)?.referenceName !== referenceName) byProfile.delete(profile)
+  return getOrCreate(byProfile, profile, () => new ClusterPair(reference, profile, referenceName))
+}
+
+class ClusterPair {
+  readonly #results = new Map<string, Comparison>()
   readonly #profiles: Pair<Profile>
-  readonly #referenceName: string
+  readonly referenceName: string
   readonly #isSameRelease: boolean
   readonly #commonNamespaces: readonly string[]
   readonly #coverage = new Map<string, readonly ScopeDifference[] | null>()
 
   constructor(reference: Profile, profile: Profile, referenceName: string) {
     this.#profiles = [reference, profile]
-    this.#referenceName = referenceName
+    this.referenceName = referenceName
     this.#isSameRelease =
       /^v\d/.test(profile.serverVersion) && profile.serverVersion === reference.serverVersion
     this.#commonNamespaces = [...reference.namespaces.keys()]
@@ -58,6 +68,10 @@ export class ClusterPair {
 
   /** @param example the row's object in any cluster */
   compare(id: string, example: Subject): Comparison {
+    return getOrCreate(this.#results, id, () => this.#compareRow(id, example))
+  }
+
+  #compareRow(id: string, example: Subject): Comparison {
     const [expected, actual] = [this.#profiles[0].subjects.get(id), this.#profiles[1].subjects.get(id)]
     const kind = { group: example.part.link.ref?.resource.group ?? '', kind: example.part.link.kind }
     const gap = this.#findGap(side => ([expected, actual][side] ? '' : this.#profiles[side].getGap(kind)))
@@ -72,7 +86,7 @@ export class ClusterPair {
   /** Returns the first message, and names the reference if the message is about it. */
   #findGap(getGap: (side: 0 | 1) => string | undefined): string {
     const referenceGap = getGap(0)
-    return getGap(1) || (referenceGap ? `${this.#referenceName}: ${referenceGap}` : '')
+    return getGap(1) || (referenceGap ? `${this.referenceName}: ${referenceGap}` : '')
   }
 
   #ignoreDefaults(subjects: readonly Subject[], comparison: Comparison): Comparison {
@@ -111,13 +125,13 @@ export class ClusterPair {
 
   #compareParts(reference: Part, part: Part, label: string): readonly PartDifference[] {
     if (reference.json === part.json) return []
-    const { summary, digest } = describeParts(reference, part, this.#referenceName)
+    const { summary, digest } = describeParts(reference, part, this.referenceName)
     return [{ summary: label === '' ? summary : `${label}: ${summary}`, digest, reference, part }]
   }
 
   #toAbsence(reference: Part | null, part: Part | null, label: string): PartDifference {
     const [missing, extra] =
-      label === '' ? ['Missing', `Not in ${this.#referenceName}`] : [`lacks ${label}`, `extra ${label}`]
+      label === '' ? ['Missing', `Not in ${this.referenceName}`] : [`lacks ${label}`, `extra ${label}`]
     const digest = part === null || hasMaskedValues(part) ? '' : hashText(part.json)
     return {
       summary: part === null ? missing : extra,
@@ -222,7 +236,7 @@ export class ClusterPair {
       const summary =
         subjects[0].category === 'webhook'
           ? `${after.length > before.length ? 'also called' : 'not called'} for namespace ${where}`
-          : `namespace ${where}: ${after || 'exempt'} here, ${before || 'exempt'} in ${this.#referenceName}`
+          : `namespace ${where}: ${after || 'exempt'} here, ${before || 'exempt'} in ${this.referenceName}`
       return { summary, digest: [before, after, ...namespaces].join(' '), reference, part }
     })
   }

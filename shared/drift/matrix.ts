@@ -1,6 +1,6 @@
 import type { Steps } from '#shared/async/index.ts'
 import { apiVersionOf, type ContextId, compareNames, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
-import { ClusterPair, type Comparison } from './compare.ts'
+import { type Comparison, getClusterPair } from './compare.ts'
 import { hashText } from './describe.ts'
 import { contentOf, type Part } from './part.ts'
 import type { Profile } from './profile.ts'
@@ -42,9 +42,10 @@ export function* buildMatrix(
   }
   const pairs = others.flatMap(({ profile, expected }) =>
     reference
-      ? { pair: new ClusterPair(reference.profile, profile, reference.name), expected: new Set(expected) }
+      ? { pair: getClusterPair(reference.profile, profile, reference.name), expected: new Set(expected) }
       : [],
   )
+  const isLoading = columns.some(({ profile }) => profile.isLoading)
   const items: DriftItem[] = []
   let sameCount = 0
   for (const [id, subject] of rows) {
@@ -55,7 +56,8 @@ export function* buildMatrix(
     }
     const isSame = cells.every(cell => cell === sameCell)
     if (isSame) sameCount++
-    if (!isSame || includeSame)
+    // While a cluster loads, every row has an unknown cell.
+    if (isLoading ? cells.some(({ fingerprint }) => fingerprint !== '') : !isSame || includeSame)
       items.push({ id, category: subject.category, object: subject.part.link, cells })
   }
   const order = Object.keys(driftCategories)
@@ -65,7 +67,6 @@ export function* buildMatrix(
       compareNames(a.object.name, b.object.name) ||
       compareNames(a.id, b.id),
   )
-  const isLoading = columns.some(({ profile }) => profile.isLoading)
   return { isLoading, items, sameCount, incomplete: listGaps(columns, isLoading ? [] : items) }
 }
 
@@ -106,7 +107,7 @@ export function getSides(id: string, reference: Column, { profile }: Column): re
   const [expected, actual] = [reference.profile.subjects.get(id), profile.subjects.get(id)]
   const example = expected ?? actual
   if (example === undefined) return []
-  const { state, differences } = new ClusterPair(reference.profile, profile, reference.name).compare(
+  const { state, differences } = getClusterPair(reference.profile, profile, reference.name).compare(
     id,
     example,
   )

@@ -19,6 +19,13 @@ import type { RelatedParts, Scope, Subject } from './subject.ts'
 const group = 'admissionregistration.k8s.io'
 const phases = ['Validating', 'Mutating'] as const
 
+export const admissionKinds: readonly DriftQuery[] = phases.flatMap(phase =>
+  ['WebhookConfiguration', 'AdmissionPolicy', 'AdmissionPolicyBinding'].map(name => ({
+    group,
+    kind: phase + name,
+  })),
+)
+
 const toConditions = (match: unknown): readonly NamespaceCondition[] =>
   toSelectorConditions('', readSelector(at(match, 'namespaceSelector')))
 

@@ -3,12 +3,20 @@ import { readSelector, selectorMatches } from '#shared/admission/model/selectors
 import { formatLevel, labelPrefix, readPolicy } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import { mapSteps, type Steps } from '#shared/async/index.ts'
 import type { GroupKind } from '#shared/kinds/index.ts'
-import { type Fields, fieldsOf, identityOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  identityOf,
+  isEqual,
+  type KubeObject,
+  listAt,
+  textAt,
+} from '#shared/kube/index.ts'
 import { toCatalogNamespace } from '#shared/policy/catalog/catalog.ts'
 import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import { normalizeCrd } from './crds.ts'
 import { type Part, toSharedJson } from './part.ts'
-import { readAdmissionSubjects } from './policies.ts'
+import { admissionKinds, readAdmissionSubjects } from './policies.ts'
 import { isUneditedDefault, normalizeRole, normalizeRoleBinding } from './rbac.ts'
 import { crdKind, DriftReader, type DriftSource, helmKind } from './reader.ts'
 import { type Subject, subjectId } from './subject.ts'
@@ -28,6 +36,7 @@ export interface Profile {
 
 export const namespaceKind: GroupKind = { group: '', kind: 'Namespace' }
 const rbacGroup = 'rbac.authorization.k8s.io'
+const rbacKinds = ['ClusterRole', 'ClusterRoleBinding'].map(kind => ({ group: rbacGroup, kind }))
 
 /** The profile of a cluster that cannot be read at all. */
 export function createUnknownProfile(reason: string, isLoading = false): Profile {
@@ -37,6 +46,17 @@ export function createUnknownProfile(reason: string, isLoading = false): Profile
     resolveNamespaces: createNamespaceResolver(null),
   }
   return { ...empty, isLoading, serverVersion: '', gaps: [reason], getGap: () => reason }
+}
+
+export function isSameProfile(a: Profile, b: Profile): boolean {
+  const toData = ({ isLoading, serverVersion, gaps, subjects, namespaces }: Profile): unknown => [
+    isLoading,
+    serverVersion,
+    gaps,
+    [...subjects.values()],
+    [...namespaces.values()],
+  ]
+  return isEqual(toData(a), toData(b))
 }
 
 /** Keeps only the comparable text of a CRD, which can be a megabyte. */
@@ -68,7 +88,13 @@ function toPodSecurityLabels(namespace: KubeObject): Fields {
 
 export function* buildProfile(source: DriftSource): Steps<Profile> {
   const reader = new DriftReader(source)
+  // Start all large lists at once, and do not compute a result for each one that arrives.
+  for (const kind of [crdKind, ...admissionKinds, ...rbacKinds, helmKind]) {
+    reader.list(kind)
+    yield
+  }
   const namespaces = reader.list(namespaceKind).items
+  if (reader.isLoading) return createUnknownProfile('Loading…', true)
   const subjects = [
     ...(yield* mapSteps(
       reader.list(crdKind).items,

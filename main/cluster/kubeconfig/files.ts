@@ -1,6 +1,5 @@
 import { realpathSync } from 'node:fs'
 import path from 'node:path'
-import { runSliced } from '#main/platform/workers/runSliced.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
 import { decodeText } from './decode.ts'
@@ -11,6 +10,7 @@ import {
   type TimeoutFileSystem,
 } from './fileSystem.ts'
 import { noEntries, parseKubeconfigSteps } from './parse.ts'
+import { runSliced } from './steps.ts'
 import type { ParsedKubeconfig } from './types.ts'
 
 export type KubeconfigSource = KubeconfigFile['from']

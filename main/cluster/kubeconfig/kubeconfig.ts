@@ -1,7 +1,6 @@
 import { rm } from 'node:fs/promises'
 import path from 'node:path'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
-import { runSliced } from '#main/platform/workers/runSliced.ts'
 import {
   type Clock,
   mapSteps,
@@ -27,6 +26,7 @@ import { type JoinedContext, joinContexts, type LoadedFile } from './joinContext
 import { applyContextSettings, findCurrentContext, toEntry, toKubeconfigFile } from './list.ts'
 import { savePastedKubeconfig } from './paste.ts'
 import { resolveContext } from './resolve.ts'
+import { runSliced } from './steps.ts'
 import type { ImpersonationOverride, Kubeconfig, ResolvedContext } from './types.ts'
 import { FolderWatcher } from './watcher.ts'
 

@@ -18,6 +18,7 @@ export interface LiveViewOptions {
   readonly clock: Clock
   readonly notify: () => void
   readonly debounceMs?: number
+  readonly refreshMs?: number
   /** Defers computation until `nextValue()`. Use only if all watches are opened before `start`. */
   readonly isLazy?: boolean
 }
@@ -25,7 +26,7 @@ export interface LiveViewOptions {
 const defaultDebounceMs = 50
 const initialDebounceMs = 60
 /** Certificates expire without a watch event, so views are also recomputed periodically. */
-const refreshMs = 60_000
+const defaultRefreshMs = 60_000
 
 /**
  * Recomputes a value when its watched inputs change. If the value differs, calls `notify` so that the
@@ -107,7 +108,7 @@ export class LiveView implements KindWatchOptions {
   }
 
   #scheduleRefresh(): void {
-    this.#refreshTimer = this.#options.clock.after(refreshMs, () => {
+    this.#refreshTimer = this.#options.clock.after(this.#options.refreshMs ?? defaultRefreshMs, () => {
       this.#scheduleRefresh()
       this.onChange()
     })

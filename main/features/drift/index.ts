@@ -1,14 +1,14 @@
 /** Compares open clusters with a reference. `shared/drift` computes the result from the watches opened here. */
-import type { ApiClient, Contexts } from '#main/cluster/api/index.ts'
+import type { Contexts } from '#main/cluster/api/index.ts'
 import { streamTask, waitForSettled } from '#main/cluster/live/index.ts'
+import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import { pause, type ReadonlyObservable } from '#shared/async/index.ts'
 import { formatDrift } from '#shared/drift/export.ts'
 import { buildMatrix, type Column, getSides } from '#shared/drift/matrix.ts'
-import { createUnknownProfile } from '#shared/drift/profile.ts'
-import { errorMessage } from '#shared/errors/index.ts'
 import type { ContextEntry, HandlersOf, Settings, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
-import { createProfileStreams, type ProfileDependencies, runQueued } from './profiles.ts'
+import { ProfileSet } from './profileSet.ts'
+import { createProfileStreams, type ProfileDependencies } from './profiles.ts'
 
 interface DriftDependencies extends ProfileDependencies {
   readonly contexts: Pick<Contexts, 'get' | 'sessions'>
@@ -29,7 +29,7 @@ export function createDriftHandlers(deps: DriftDependencies): HandlersOf<'drift'
     streamTask(notify, async (signal, publish) => {
       let changed = Promise.withResolvers<void>()
       const onChange = (): void => changed.resolve()
-      const columns = contexts.map(context => watchColumn(deps, context, api => openProfile(api, onChange)))
+      const profiles = new ProfileSet(deps.contexts, deps.clock, openProfile, onChange)
       let { expectedDrift } = deps.settings.value.get()
       const subscriptions = [
         deps.contexts.sessions.subscribe(onChange),
@@ -43,10 +43,10 @@ export function createDriftHandlers(deps: DriftDependencies): HandlersOf<'drift'
         for (;;) {
           changed = Promise.withResolvers<void>()
           const value = await compute(
-            columns.map(({ context, read }) => ({
+            contexts.map(context => ({
               context,
               name: nameOf(context),
-              profile: read(),
+              profile: profiles.read(context),
               expected: ownValue(expectedDrift, context) ?? [],
             })),
           )
@@ -56,11 +56,12 @@ export function createDriftHandlers(deps: DriftDependencies): HandlersOf<'drift'
           if (signal.aborted) return value
         }
       } finally {
-        for (const close of [...subscriptions, ...columns.map(column => column.close)]) close()
+        for (const unsubscribe of subscriptions) unsubscribe()
+        profiles.close()
       }
     })
   const watchMatrix: HandlersOf<'drift'>['drift.matrix'] = ({ contexts, ...options }, notify) =>
-    watch(contexts, notify, columns => runQueued(buildMatrix(columns, options)))
+    watch(contexts, notify, columns => backgroundSlicer.run(buildMatrix(columns, options)))
   return {
     'drift.matrix': watchMatrix,
     'drift.sides': ({ reference, context, item }, notify) =>
@@ -81,35 +82,4 @@ export function createDriftHandlers(deps: DriftDependencies): HandlersOf<'drift'
       )
     },
   }
-}
-
-/** Follows a context as it is closed and opened again. It never opens the context. */
-function watchColumn(
-  { contexts }: DriftDependencies,
-  context: ContextId,
-  open: (api: ApiClient) => StreamSource<unknown, Pick<Column, 'profile'>>,
-): { readonly context: ContextId; read(): Column['profile']; close(): void } {
-  let current: {
-    readonly api: ApiClient
-    readonly stream: ReturnType<typeof open>
-    profile: Column['profile']
-  } | null = null
-  const close = (): void => {
-    current?.stream.close()
-    current = null
-  }
-  const read = (): Column['profile'] => {
-    let api: ApiClient
-    try {
-      api = contexts.get(context)
-    } catch (error) {
-      close()
-      return createUnknownProfile(errorMessage(error))
-    }
-    if (current?.api !== api) close()
-    current ??= { api, stream: open(api), profile: createUnknownProfile('Loading…', true) }
-    current.profile = current.stream.nextValue()?.profile ?? current.profile
-    return current.profile
-  }
-  return { context, read, close }
 }

@@ -1,3 +1,5 @@
+import { hash } from 'node:crypto'
+import { LRUCache } from 'lru-cache'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import {
   CrdSummaryWatch,
@@ -9,11 +11,16 @@ import {
   shareStream,
   type ViewDependencies,
 } from '#main/cluster/live/index.ts'
-import { nameSelector } from '#main/cluster/watch/index.ts'
-import { runSliced } from '#main/platform/workers/runSliced.ts'
-import { getOrCreate, type Steps } from '#shared/async/index.ts'
+import { backgroundSlicer, nameSelector } from '#main/cluster/watch/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { releaseSharedJson } from '#shared/drift/part.ts'
-import { buildProfile, createUnknownProfile, type Profile, reduceCrd } from '#shared/drift/profile.ts'
+import {
+  buildProfile,
+  createUnknownProfile,
+  isSameProfile,
+  type Profile,
+  reduceCrd,
+} from '#shared/drift/profile.ts'
 import { type DriftQuery, type DriftSource, helmKind } from '#shared/drift/reader.ts'
 import { itemsOf, type KubeObject, type ObjectListState } from '#shared/kube/index.ts'
 
@@ -22,33 +29,40 @@ export interface ProfileDependencies extends Omit<ViewDependencies, 'contexts'>,
   maskSecret(secret: KubeObject): KubeObject
 }
 
-const crdStore = defineSummaryStore('objects', ({ object }) => object && reduceCrd(object))
+/** Reducing a CRD takes longer than parsing it, and most clusters have the same ones. Keyed by a hash of the spec. */
+const reducedCrds = new LRUCache<string, KubeObject>({ max: 1000 })
+
+const crdStore = defineSummaryStore('objects', ({ object }) => {
+  if (object === null) return null
+  const key = hash('sha256', JSON.stringify([object.spec, Boolean(object.metadata.creationTimestamp)]))
+  const reduced = reducedCrds.get(key) ?? reduceCrd(object)
+  reducedCrds.set(key, reduced)
+  // Parts are cached by object, so each cluster needs its own.
+  return { ...reduced, metadata: { ...reduced.metadata, name: object.metadata.name } }
+})
 
 /** Above this number of parameters in a namespace, one watch of the namespace replaces the further ones. */
 const maxNamedWatches = 5
 
-let queue: Promise<unknown> = Promise.resolve()
-
-/** Runs one computation at a time, because the slices of 20 clusters would add up to a long pause. */
-export function runQueued<Result>(steps: Steps<Result>): Promise<Result> {
-  const result = queue.then(() => runSliced(steps))
-  queue = result.catch(() => undefined)
-  return result
-}
+/** Only the expiry of a PolicyException changes the result without a watch event. */
+const refreshMs = 600_000
 
 /** Watches what drift compares in a cluster. All comparisons of the cluster share the result. */
 export function createProfileStreams(
   deps: ProfileDependencies,
 ): StreamFactory<unknown, { readonly profile: Profile }> {
   return shareStream((api, notify) => {
-    const view = new LiveView({ ...deps, api, notify, debounceMs: 250 })
+    const view = new LiveView({ ...deps, api, notify, debounceMs: 250, refreshMs })
     const crds = view.register(new CrdSummaryWatch(view, crdStore))
     const readReleases = deps.releaseReader(view)
     const maskedSecrets = new WeakMap<KubeObject, KubeObject>()
     view.register({ close: api.session.state.subscribe(view.onChange) })
     view.register({ close: releaseSharedJson })
-    let revision = 0
+    view.register({ close: () => reducedCrds.clear() })
+    let latest = { profile: createUnknownProfile('Loading…', true), revision: 0 }
+    let lastDiscovery = api.discovery.get()
     return view.start(async liveSources => {
+      const discovery = api.discovery.get()
       const sources = deps.sourcesFor(api.context, crds.wrapSources(liveSources))
       const readObjects = createObjectReader(sources)
       const read = (query: DriftQuery): ObjectListState => {
@@ -61,8 +75,11 @@ export function createProfileStreams(
         }
       }
       const profile = await readProfile(api, { ...sources, read })
-      // A view publishes only if its JSON changes, and the JSON of a profile omits its maps.
-      return { profile, revision: revision++ }
+      // Most watch events are status updates. The revision makes the view publish, as maps are not in its JSON.
+      if (discovery !== lastDiscovery || !isSameProfile(profile, latest.profile))
+        latest = { profile, revision: latest.revision + 1 }
+      lastDiscovery = discovery
+      return latest
     })
   })
 }
@@ -71,7 +88,7 @@ async function readProfile(api: ApiClient, source: Omit<DriftSource, 'serverVers
   const { phase, reason, serverVersion = '', snapshotError } = api.session.state.get()
   const { readAt, failures } = api.discovery.get()
   // The watches stay open while the connection is down.
-  const profile = await runQueued(buildProfile({ ...source, serverVersion }))
+  const profile = await backgroundSlicer.run(buildProfile({ ...source, serverVersion }))
   const error =
     (phase === 'ready' ? snapshotError : reason) ?? (readAt === 0 ? failures[0]?.error : undefined)
   if (error !== undefined && error !== snapshotError) return createUnknownProfile(error.message)

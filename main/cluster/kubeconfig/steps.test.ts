@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runSteps, type Steps } from '#shared/async/index.ts'
-import { runSliced } from './runSliced.ts'
+import { runSliced } from './steps.ts'
 
 function* sum(stepCount: number, onStep: () => void): Steps<number> {
   let result = 0
