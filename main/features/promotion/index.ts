@@ -5,9 +5,17 @@ import { waitForSettled } from '#main/cluster/live/index.ts'
 import { conversionClientPath, toPortableManifest } from '#main/features/writes/text/portable.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
-import { appError, errorMessage, isAppError, isCanceled } from '#shared/errors/index.ts'
+import { type AppError, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { ContextEntry, HandlersOf } from '#shared/ipc/index.ts'
-import { apiVersionOf, type ContextId, type KubeObject, type ObjectRef, textAt } from '#shared/kube/index.ts'
+import { constraintGroup } from '#shared/kinds/index.ts'
+import {
+  apiVersionOf,
+  at,
+  type ContextId,
+  type KubeObject,
+  type ObjectRef,
+  textAt,
+} from '#shared/kube/index.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import {
   describeUnreadParts,
@@ -23,7 +31,7 @@ interface PromotionDependencies {
   readonly contexts: OpenContexts
   readonly views: Pick<HandlersOf<'admission'>, 'admission.catalog'>
   readonly openDraft: HandlersOf<'writes'>['writes.openDraft']
-  readonly getContextEntry: (context: ContextId) => ContextEntry | null | undefined
+  readonly getContextEntry: (context: ContextId) => ContextEntry | null
 }
 
 interface Cluster {
@@ -58,13 +66,17 @@ export function createPromotionHandlers(deps: PromotionDependencies): HandlersOf
       const [source, target] = [getCluster(context, signal), getCluster(targetContext, signal)]
       const copy = object.resource.resource === 'customresourcedefinitions' ? copyCrd : copyPolicy
       const { objects, notes } = await copy(object, source, target)
+      const missing = await Promise.all([
+        findMissingKinds(objects, target),
+        findMissingNamespaces(objects, target),
+      ])
       const draft = {
         context: targetContext,
         ref: null,
         title: `${objects[0].metadata.name} from ${source.label}`.slice(0, 300),
         text: objects.map(item => printYaml(toPortableManifest(item))).join('---\n'),
         choices: { name: 'overwrite', fieldValidation: 'Strict', namespace: '' } as const,
-        notes: [...new Set([...notes, ...(await checkRequirements(objects, target))])],
+        notes: [...new Set([...notes, ...missing.flat()])],
       }
       return deps.openDraft(draft, signal)
     },
@@ -80,27 +92,20 @@ async function copyCrd(ref: ObjectRef, source: Cluster, target: Cluster): Promis
 async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Promise<Copy> {
   const [catalog, targetCatalog] = await Promise.all([source.readCatalog(), target.readCatalog()])
   const policy = findPolicy(catalog, ref)
-  if (!policy?.ref)
-    throw appError(
-      'gone',
-      `Could not find the policy ${ref.name} in ${source.label}. Check that it exists and that you can list it.`,
-    )
+  const message = `Could not find the policy ${ref.name} in ${source.label}. Check that you can list it.`
+  if (!policy?.ref) throw appError('gone', message)
   const object = await source.api.get(policy.ref, source.signal)
   const allParts = [...getPolicyParts(policy), ...getContextConfigMaps(object)]
   const parts = new Map(allParts.map(part => [toObjectKey(part.ref), part]))
   const results = await mapConcurrent([...parts.values()], concurrency, part => readPart(part, source))
   const existing = findPolicy(targetCatalog, policy.ref)
   const extras = (existing ? getPolicyParts(existing) : []).filter(part => !parts.has(toObjectKey(part.ref)))
+  const unresolved = policy.bindings.filter(({ parameter }) => parameter?.state === 'missing')
   return {
     objects: [object, ...results.filter(result => typeof result !== 'string')],
     notes: [
       ...describeUnreadParts(catalog, policy, source.label),
-      ...policy.bindings
-        .filter(({ parameter }) => parameter?.state === 'missing')
-        .map(
-          ({ name }) =>
-            `In ${source.label}, the parameter of binding ${name} is missing for some or all namespaces.`,
-        ),
+      ...unresolved.map(({ name }) => `Binding ${name} already lacks a parameter in ${source.label}.`),
       ...results.filter(result => typeof result === 'string'),
       ...(existing ? describeUnreadParts(targetCatalog, existing, target.label) : []),
       ...extras.map(
@@ -112,58 +117,46 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
 }
 
 /** Returns the object, or a note that says why it is left out. Never requests a Secret. */
-async function readPart({ role, ref }: PolicyPart, { api, signal }: Cluster): Promise<KubeObject | string> {
+async function readPart({ role, ref }: PolicyPart, source: Cluster): Promise<KubeObject | string> {
   const name = formatRef(ref)
   if (ref.resource.group === '' && ref.resource.resource === 'secrets')
     return `The Secret ${name} is left out, because Secrets are never copied. The review uses the target’s own Secret, if it has one.`
   if (name.includes('{{')) return `The ${role} ${name} is left out, because its name depends on the request.`
-  return api.get(ref, signal).catch((error: unknown) => {
-    if (!isAppError(error) || isCanceled(error)) throw error
-    return `The ${role} ${name} is left out, because it could not be read. ${errorMessage(error)}`
+  const result = await tryGet(ref, source)
+  return isAppError(result) ? `The ${role} ${name} is left out. ${result.message}` : result
+}
+
+async function findMissingKinds(objects: Copy['objects'], { api, label }: Cluster): Promise<string[]> {
+  await api.refreshDiscovery()
+  const { resources, failures } = api.discovery.get()
+  const served = new Set(resources.map(info => `${info.kind} (${apiVersionOf(info)})`))
+  return [...objects, at(objects[0], 'spec', 'paramKind')].flatMap(item => {
+    const [apiVersion, kind] = [textAt(item, 'apiVersion'), textAt(item, 'kind')]
+    const name = `${kind} (${apiVersion})`
+    // Gatekeeper creates the kind of a template's constraints.
+    if (kind === '' || served.has(name) || apiVersion.startsWith(`${constraintGroup}/`)) return []
+    return failures.some(({ groupVersion }) => groupVersion === apiVersion)
+      ? `Could not check whether ${label} serves ${name}.`
+      : `${label} does not serve ${name}. Install its CRD or enable the API first.`
   })
 }
 
-/** Names the kinds and namespaces that the objects need and the target lacks. */
-async function checkRequirements(
-  objects: Copy['objects'],
-  { api, label, signal }: Cluster,
-): Promise<string[]> {
-  const [{ spec }] = objects
-  await api.refreshDiscovery()
-  const { resources, failures } = api.discovery.get()
-  // Gatekeeper creates the kind of a template's constraints.
-  const templateKind = textAt(spec, 'crd', 'spec', 'names', 'kind')
-  const paramKind = {
-    apiVersion: textAt(spec, 'paramKind', 'apiVersion'),
-    kind: textAt(spec, 'paramKind', 'kind'),
-  }
-  const kindNotes = [...objects, paramKind]
-    .filter(({ kind }) => kind !== '' && kind !== templateKind)
-    .filter(
-      ({ apiVersion, kind }) =>
-        !resources.some(info => info.kind === kind && apiVersionOf(info) === apiVersion),
-    )
-    .map(({ apiVersion, kind }) =>
-      failures.some(({ groupVersion }) => groupVersion === apiVersion)
-        ? `Could not check whether ${label} serves ${kind} (${apiVersion}).`
-        : `${label} does not serve ${kind} (${apiVersion}). Install its CRD or enable the API first.`,
-    )
-  const namespaces = objects.flatMap(object => [
-    textAt(object, 'metadata', 'namespace'),
-    textAt(object, 'spec', 'paramRef', 'namespace'),
-    textAt(object, ...conversionClientPath, 'service', 'namespace'),
-  ])
+async function findMissingNamespaces(objects: Copy['objects'], target: Cluster): Promise<string[]> {
+  const paths = [['metadata'], ['spec', 'paramRef'], [...conversionClientPath, 'service']]
+  const names = objects.flatMap(object => paths.flatMap(path => textAt(object, ...path, 'namespace') || []))
   const resource = { group: '', version: 'v1', resource: 'namespaces' }
-  const namespaceNotes = await mapConcurrent([...new Set(namespaces)].filter(Boolean), concurrency, name =>
-    api.get({ resource, namespace: '', name }, signal).then(
-      () => [],
-      (error: unknown) => {
-        if (!isAppError(error) || isCanceled(error)) throw error
-        return error.body.kind === 'gone'
-          ? `${label} has no namespace ${name}. Create it first, or change the draft.`
-          : `Could not check whether ${label} has the namespace ${name}.`
-      },
-    ),
-  )
-  return [...kindNotes, ...namespaceNotes.flat()]
+  const notes = await mapConcurrent([...new Set(names)], concurrency, async name => {
+    const result = await tryGet({ resource, namespace: '', name }, target)
+    if (!isAppError(result)) return []
+    return result.body.kind === 'gone'
+      ? `${target.label} has no namespace ${name}. Create it first, or change the draft.`
+      : `Could not check whether ${target.label} has the namespace ${name}.`
+  })
+  return notes.flat()
+}
+
+function tryGet(ref: ObjectRef, { api, signal }: Cluster): Promise<KubeObject | AppError> {
+  return api
+    .get(ref, signal)
+    .catch(error => (isAppError(error) && !isCanceled(error) ? error : Promise.reject(error)))
 }

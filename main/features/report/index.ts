@@ -21,12 +21,13 @@ interface ReportDependencies {
 
 const auditTimeoutMs = 600_000
 const maxCellLength = 2000
+const incompleteNote = ' Incomplete: each section lists what could not be read or checked.'
 
 export function createReportHandlers(deps: ReportDependencies): HandlersOf<'report'> {
   return {
     'report.build': ({ contexts, format }, notify) =>
       streamTask(notify, async (signal, publish) => {
-        const time = new Date(deps.clock.now()).toISOString().replace(/\.\d+/, '')
+        const time = new Date(deps.clock.now()).toISOString().slice(0, 16).replace('T', ' ')
         const total = contexts.length * Object.keys(sections).length + (contexts.length > 1 ? 1 : 0)
         let done = 0
         const { blocks, incomplete } = await buildReport(deps, contexts, time, async readSection => {
@@ -48,11 +49,9 @@ type SectionReader = (read: Read) => Promise<Section>
 async function runSection(views: Views, readSection: SectionReader, signal: AbortSignal): Promise<Section> {
   const streams: { close(): void }[] = []
   const read: Read = (name, params, isSettled) => {
+    const start = views[name] as (params: unknown, notify: () => void) => StreamSource<never, never>
     const open = (notify: () => void) => {
-      const stream = (views[name] as (params: unknown, notify: () => void) => StreamSource<never, never>)(
-        params,
-        notify,
-      )
+      const stream = start(params, notify)
       streams.push(stream)
       return { nextValue: () => stream.nextValue(), close: () => undefined }
     }
@@ -95,18 +94,13 @@ async function buildReport(
   const summary = clusters.map(({ name, results }) => [name, ...results.map(formatCount)])
   const blocks: Block[] = [
     { type: 'h1', text: 'Gatehouse report' },
-    {
-      type: 'p',
-      text: `Created at ${time}.${incomplete.length > 0 ? ' Incomplete: each section lists what could not be read or checked.' : ''}`,
-    },
+    { type: 'p', text: `Created at ${time} UTC.${incomplete.length > 0 ? incompleteNote : ''}` },
     { type: 'table', rows: [['Cluster', ...Object.keys(sections)], ...summary] },
-    ...(drift === null ? [] : toBlocks({ type: 'h2', text: `Drift from ${clusters[0]?.name}` }, drift)),
+    ...(drift === null ? [] : toBlocks('h2', `Drift from ${clusters[0]?.name}`, drift)),
     ...clusters.flatMap(({ name, results, entry }): Block[] => [
       { type: 'h2', text: name },
       { type: 'p', text: `${entry?.origin === 'snapshot' ? 'Snapshot' : 'Context'}: ${entry?.name ?? name}` },
-      ...results.flatMap(section =>
-        toBlocks({ type: 'h3', text: `${section.title}: ${formatCount(section)}` }, section),
-      ),
+      ...results.flatMap(item => toBlocks('h3', `${item.title}: ${formatCount(item)}`, item)),
     ]),
   ]
   return { blocks, incomplete }
@@ -125,16 +119,13 @@ function formatCount({ count, gaps }: Section): string {
   return count === 0 ? 'Unknown' : `${count} (incomplete)`
 }
 
-function toBlocks(heading: Block, { rows, gaps, notes, total = rows.length - 1 }: Section): readonly Block[] {
+function toBlocks(level: 'h2' | 'h3', title: string, { rows, gaps, notes, total }: Section): Block[] {
   const shown = rows.slice(0, maxRows + 1).map(row => row.map(cell => truncate(cell, maxCellLength)))
-  const limit =
-    total > shown.length - 1 ? [`Only the first ${shown.length - 1} of ${total} rows are listed.`] : []
-  const [text, items] = [[...limit, ...notes].join(' '), [...new Set(gaps)].map(gap => `Incomplete: ${gap}`)]
-  const blocks: readonly (Block | false)[] = [
-    heading,
-    text !== '' && { type: 'p', text },
-    items.length > 0 && { type: 'list', items },
-    shown.length > 1 && { type: 'table', rows: shown },
-  ]
-  return blocks.filter(block => block !== false)
+  const [listed, all] = [shown.length - 1, total ?? rows.length - 1]
+  const text = [...(all > listed ? [`Only ${listed} of ${all} rows are listed.`] : []), ...notes].join(' ')
+  const blocks: Block[] = [{ type: level, text: title }]
+  if (text !== '') blocks.push({ type: 'p', text })
+  if (gaps.length > 0)
+    blocks.push({ type: 'list', items: [...new Set(gaps)].map(gap => `Incomplete: ${gap}`) })
+  return listed > 0 ? [...blocks, { type: 'table', rows: shown }] : blocks
 }

@@ -7,7 +7,7 @@ import { formatTruncationNotice, isViolation, ruleLabel } from '#shared/policy/a
 import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { actionsOf, getPolicyStatus, toListEntries } from '#shared/policy/catalog/catalog.ts'
 import { computeCoverage, coverageLabels } from '#shared/policy/catalog/coverage.ts'
-import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { webhookAsPolicy } from '#shared/policy/catalog/webhooks.ts'
 import { toFindingsTable } from '#shared/policy/findings/export.ts'
 import { areFindingsSettled, type FindingsView } from '#shared/policy/findings/view.ts'
@@ -36,9 +36,13 @@ export interface Section {
 }
 
 export const maxRows = 1000
+const runningStates: readonly string[] = ['loading', 'running']
 
 const isLoaded = ({ sources }: Pick<PolicyCatalog, 'sources'>): boolean =>
   sources.every(({ state }) => state !== 'loading')
+
+const hasUnreadParameter = ({ parameter, outcomeOverride }: CatalogBinding): boolean =>
+  parameter?.state === 'unknown' && outcomeOverride?.state === 'unknown'
 
 const readAdmissionFindings = (read: Read, context: ContextId): Promise<FindingsView> =>
   read('admission.findings', { context }, areFindingsSettled)
@@ -53,6 +57,7 @@ async function readPolicies(read: Read, context: ContextId): Promise<Section> {
     describeCoverage(policy, catalog),
   ]
   const entries = catalog.policies.flatMap(toListEntries).sort((a, b) => (a.name < b.name ? -1 : 1))
+  const unread = catalog.policies.flatMap(({ bindings }) => bindings).filter(hasUnreadParameter)
   const rows = [
     ...entries.map(({ name, policy }) => toRow(name, policy, getPolicyStatus(policy).label)),
     ...webhooks.map(entry => toRow(entry.webhook.name, webhookAsPolicy(entry, health.get(entry.id)), '–')),
@@ -62,6 +67,7 @@ async function readPolicies(read: Read, context: ContextId): Promise<Section> {
     rows: [['Name', 'Engine', 'Status', 'Action', 'Resources', 'Coverage'], ...rows],
     gaps: [
       ...getSourceGaps([...catalog.sources, ...sources]),
+      ...unread.map(({ name }) => `Could not check the parameter of binding ${name}.`),
       ...(catalog.isPartial ? ['The cluster may have policies that the snapshot does not include.'] : []),
     ],
     notes: ['Coverage is by namespace. Object selectors, match conditions and exceptions can narrow it.'],
@@ -70,39 +76,25 @@ async function readPolicies(read: Read, context: ContextId): Promise<Section> {
 
 function describeCoverage(policy: CatalogPolicy, { namespaces }: PolicyCatalog): string {
   if (namespaces === null) return 'Unknown'
-  const groups = [...Map.groupBy(namespaces, namespace => computeCoverage(policy, namespace).state)]
-  const describe = ([state, members]: (typeof groups)[number]): string =>
-    `${coverageLabels[state]}: ${
-      groups.length === 1
-        ? 'all namespaces'
-        : formatNameList(
-            members.map(({ name }) => name),
-            5,
-          )
-    }`
-  return groups.map(describe).sort().join('. ')
+  const groups = Map.groupBy(namespaces, namespace => computeCoverage(policy, namespace).state)
+  const parts = [...groups].map(([state, members]) => {
+    const names = members.map(({ name }) => name)
+    return `${coverageLabels[state]}: ${groups.size === 1 ? 'all namespaces' : formatNameList(names, 5)}`
+  })
+  return parts.sort().join('. ')
 }
 
 async function readViolations(read: Read, context: ContextId): Promise<Section> {
-  const audit = await read(
-    'admission.audit',
-    { context },
-    ({ state }) => !['loading', 'running'].includes(state),
-  )
+  const audit = await read('admission.audit', { context }, ({ state }) => !runningStates.includes(state))
   const params = { context, run: audit.runId, query: { start: 0, count: maxRows } }
   const view = await read('violations.view', params, ({ isLoading }) => !isLoading)
   const { denied = 0, warned = 0, audited = 0, reported = 0, unknown = 0, error = 0 } = view.byEffect
   const count = denied + warned + audited + reported
-  const rows = view.rows
-    .filter(row => isViolation(row) || ['error', 'unknown'].includes(row.effect))
-    .map(row => [
-      row.effect,
-      ruleLabel(row),
-      row.object.kind,
-      row.object.namespace,
-      row.object.name,
-      row.message,
-    ])
+  const rows = view.rows.flatMap(row => {
+    const { effect, object, message } = row
+    const isListed = isViolation(row) || effect === 'error' || effect === 'unknown'
+    return isListed ? [[effect, ruleLabel(row), object.kind, object.namespace, object.name, message]] : []
+  })
   return {
     count,
     total: count + unknown + error,
@@ -114,50 +106,26 @@ async function readViolations(read: Read, context: ContextId): Promise<Section> 
       ...[getEngineGaps(audit.engines), describeOmittedFindings(audit.totals), view.gaps].flat(),
       ...view.truncations.map(formatTruncationNotice),
     ],
-    notes: [
-      `Audited ${pluralize(audit.done, 'object')}. A row covers an owner and its objects.`,
-      ...audit.assumptions,
-    ],
+    notes: [`Audited ${pluralize(audit.done, 'object')}, grouped by owner.`, ...audit.assumptions],
   }
 }
 
 async function readFindings(read: Read, context: ContextId): Promise<Section> {
   const admission = await readAdmissionFindings(read, context)
-  const scan = await read(
-    'apis.scan',
-    { context, withCounts: false },
-    ({ pendingCount }) => pendingCount === 0,
-  )
+  const scan = await read('apis.scan', { context, withCounts: false }, value => value.pendingCount === 0)
   const { rows, gaps } = toFindingsTable(admission, scan)
   return { count: rows.length - 1, rows, gaps, notes: admission.notes }
 }
 
 async function readAdministrators(read: Read, context: ContextId): Promise<Section> {
-  const query = {
-    type: 'risks',
-    verb: 'get',
-    resource: 'secrets',
-    name: '',
-    namespace: '',
-    subject: '',
-  } as const
-  const { result, sources, malformed } = await read(
-    'access.view',
-    { context, query },
-    value => value.result !== null && isLoaded(value),
-  )
-  const paths = typeof result === 'object' && result?.type === 'risks' ? result.paths : null
+  const query = { type: 'risks', verb: 'get', resource: '*', name: '', namespace: '', subject: '' } as const
+  const view = await read('access.view', { context, query }, value => !!value.result && isLoaded(value))
+  const paths = typeof view.result === 'object' && view.result?.type === 'risks' ? view.result.paths : null
   return {
     count: paths?.length ?? 0,
     rows: toEscalationTable(paths ?? []),
-    gaps: [
-      ...getSourceGaps(sources),
-      ...malformed,
-      ...(paths ? [] : ['Could not evaluate the roles and bindings.']),
-    ],
-    notes: [
-      'Lists the subjects that are cluster administrators, or can become one, according to RBAC alone.',
-    ],
+    gaps: [...getSourceGaps(view.sources), ...view.malformed, ...(paths ? [] : ['Could not evaluate RBAC.'])],
+    notes: ['The subjects that are cluster administrators, or can become one, according to RBAC alone.'],
   }
 }
 

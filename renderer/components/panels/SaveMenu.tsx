@@ -1,8 +1,8 @@
-import { type ReactNode, useState } from 'react'
+import { type ReactElement, type ReactNode, useState } from 'react'
 import { DropdownButton, Menu, type MenuEntry, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { createSaveProps } from './saving.ts'
 
-export interface SaveFormat {
+interface SaveFormat {
   readonly label: string
   /** The title of the dialog. */
   readonly title: string
@@ -12,12 +12,14 @@ export interface SaveFormat {
 interface SaveMenuProps {
   readonly label: string
   readonly formats: readonly SaveFormat[]
+  /** Defaults to a Save button. */
+  readonly trigger?: ReactElement
   /** An entry after the formats. */
   readonly copy?: MenuEntry
 }
 
 /** A menu of file formats, each of which opens the save dialog. */
-export function SaveMenu({ label, formats, copy }: SaveMenuProps): ReactNode {
+export function SaveMenu({ label, formats, trigger, copy }: SaveMenuProps): ReactNode {
   const [selected, setSelected] = useState<string | null>(null)
   const format = formats.find(({ label }) => label === selected)
   const entries = formats.map(({ label }) => ({ id: label, label, run: () => setSelected(label) }))
@@ -25,7 +27,7 @@ export function SaveMenu({ label, formats, copy }: SaveMenuProps): ReactNode {
     <>
       <Menu
         label={label}
-        trigger={<DropdownButton>Save</DropdownButton>}
+        trigger={trigger ?? <DropdownButton>Save</DropdownButton>}
         entries={copy ? [...entries, copy] : entries}
       />
       {format && (

@@ -1,24 +1,19 @@
 import { type ReactNode, useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import {
-  Banner,
-  Button,
-  Dialog,
-  DropdownButton,
-  Menu,
-  SaveToFolderDialog,
-} from '#renderer/components/ui/index.ts'
+import { Banner, Dialog, DropdownButton, Menu, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { Contract, ParamsOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+
+type ReportParams = ParamsOf<Contract['report.build']>
 
 /** The main process accepts messages of up to 16 MiB, including JSON escapes. */
 const maxLength = 12_000_000
 
 /** Builds and saves one report for the contexts. The first is the reference for drift. */
 export function ReportMenu({ contexts }: { readonly contexts: readonly ContextId[] }): ReactNode {
-  const [params, setParams] = useState<ParamsOf<Contract['report.build']> | null>(null)
+  const [params, setParams] = useState<ReportParams | null>(null)
   const entries = (['html', 'markdown'] as const).map(format => ({
     id: format,
     label: format === 'html' ? 'HTML page…' : 'Markdown…',
@@ -33,34 +28,19 @@ export function ReportMenu({ contexts }: { readonly contexts: readonly ContextId
   )
 }
 
-function ReportDialog({
-  params,
-  onClose,
-}: {
-  readonly params: ParamsOf<Contract['report.build']>
-  readonly onClose: () => void
-}): ReactNode {
+function ReportDialog({ params, onClose }: Readonly<{ params: ReportParams; onClose(): void }>): ReactNode {
   const { value, error } = useStream('report.build', params)
   if (value?.file && value.file.text.length <= maxLength) {
     const { name, text, incomplete } = value.file
+    const title = incomplete.length > 0 ? 'Save incomplete report' : 'Save report'
     const props = createSaveProps(folder => engine.call('report.save', { folder, name, text }))
-    return (
-      <SaveToFolderDialog
-        title={incomplete.length > 0 ? 'Save incomplete report' : 'Save report'}
-        {...props}
-        onClose={onClose}
-      />
-    )
+    return <SaveToFolderDialog title={title} {...props} onClose={onClose} />
   }
-  const failure = value?.file
-    ? 'The report is larger than 12 MB. Run gatehouse report instead.'
-    : error?.message
+  const failure = value?.file ? 'The report exceeds 12 MB. Run gatehouse report instead.' : error?.message
+  const progress = value ? `Read ${value.done} of ${value.total} sections…` : 'Reading…'
   return (
-    <Dialog title="Create report" onClose={onClose} actions={<Button onPress={onClose}>Cancel</Button>}>
-      {failure && <Banner tone="bad">{failure}</Banner>}
-      {!failure && (
-        <p role="status">{value ? `Read ${value.done} of ${value.total} sections…` : 'Reading…'}</p>
-      )}
+    <Dialog title="Create report" onClose={onClose} primary={{ text: 'Cancel', onPress: onClose }}>
+      {failure ? <Banner tone="bad">{failure}</Banner> : <p role="status">{progress}</p>}
     </Dialog>
   )
 }

@@ -38,21 +38,11 @@ export function TryInClusterButton({ context, object, target }: TryInClusterButt
     })
   if (target !== undefined) {
     const entry = targets.find(({ id }) => id === target)
-    return (
-      entry && (
-        <Button onPress={() => isBusy || open(target)}>
-          {isBusy ? 'Reading…' : `Try in ${entry.label}…`}
-        </Button>
-      )
-    )
+    const text = isBusy ? 'Reading…' : `Try in ${entry?.label}…`
+    return entry && <Button onPress={() => isBusy || open(target)}>{text}</Button>
   }
   const entries = targets.map(({ id, label }) => ({ id, label, isDisabled: isBusy, run: () => open(id) }))
   const placeholder = { id: '', label: 'Open another context first', isDisabled: true, run: () => undefined }
-  return (
-    <Menu
-      label="Target cluster"
-      trigger={<DropdownButton>{isBusy ? 'Reading…' : 'Try in another cluster'}</DropdownButton>}
-      entries={entries.length > 0 ? entries : [placeholder]}
-    />
-  )
+  const trigger = <DropdownButton>{isBusy ? 'Reading…' : 'Try in another cluster'}</DropdownButton>
+  return <Menu label="Target cluster" trigger={trigger} entries={entries[0] ? entries : [placeholder]} />
 }

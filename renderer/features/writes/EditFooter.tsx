@@ -14,14 +14,8 @@ export interface EditFooterProps extends EditorProps {
 }
 
 /** Shows a draft's target context and actions. */
-export function EditFooter({
-  context,
-  draftState: { draft, text, baseText },
-  planner,
-  onReview,
-  isSaving,
-  onSavingChange,
-}: EditFooterProps) {
+export function EditFooter({ context, draftState, planner, onReview, ...saving }: EditFooterProps) {
+  const { draft, text, baseText } = draftState
   const entry = useContextEntry(context)
   if (draft === null) return null
   const { isBusy } = planner
@@ -33,7 +27,7 @@ export function EditFooter({
         Context: <ContextName entry={entry} />
       </span>
       <span className="spacer" />
-      <Button variant="quiet" onPress={() => onSavingChange(true)}>
+      <Button variant="quiet" onPress={() => saving.onSavingChange(true)}>
         Save as file…
       </Button>
       <DiscardButton draft={draft} isUntouched={draft.ref === null ? text === '' : text === baseText} />
@@ -52,11 +46,11 @@ export function EditFooter({
       >
         Review…
       </Button>
-      {isSaving && (
+      {saving.isSaving && (
         <SaveToFolderDialog
           title={`Save ${draft.file}`}
           {...createSaveProps(folder => engine.call('writes.saveFile', { id: draft.id, text, folder }))}
-          onClose={() => onSavingChange(false)}
+          onClose={() => saving.onSavingChange(false)}
         />
       )}
     </footer>

@@ -70,6 +70,10 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const [isSaving, setIsSaving] = useState(false)
   const recreate = useRecreate(plan, () => review('create'))
   const isSending = draft?.isSending === true
+  const saveInstead = (): void => {
+    setReviewPlan(null)
+    setIsSaving(true)
+  }
   const updateStatus = (): void => void planner.planStatus().then(setReviewPlan, announceError)
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only handles shortcuts for the buttons inside
@@ -133,7 +137,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
         <PlanReview
           plan={reviewPlan}
           onSent={planner.clearPlan}
-          onSave={() => setIsSaving(true)}
+          onSave={saveInstead}
           onClose={() => setReviewPlan(null)}
         />
       )}

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { showRun } from '#renderer/components/panels/review.ts'
 import {
   Banner,
@@ -22,7 +22,7 @@ export interface PlanReviewProps {
   readonly onClose: () => void
   /** Called with the run ID after the plan is sent. */
   readonly onSent?: (run: string) => void
-  /** Saves the manifest instead of applying it. The review closes first. */
+  /** Saves the manifest instead of applying it. */
   readonly onSave?: () => void
 }
 
@@ -77,7 +77,7 @@ export function PlanReview({ plan, onClose, onSent, onSave }: PlanReviewProps) {
             <span className={styles.stripe} />
             Context: <ContextName entry={contextEntry} />
           </span>
-          {onSave && <SaveButton onClose={onClose} onSave={onSave} />}
+          {onSave && <Button onPress={onSave}>Save as file…</Button>}
           <Button onPress={onClose}>Cancel</Button>
         </>
       }
@@ -119,17 +119,5 @@ export function PlanReview({ plan, onClose, onSent, onSave }: PlanReviewProps) {
         />
       )}
     </Dialog>
-  )
-}
-
-function SaveButton({ onClose, onSave }: Required<Pick<PlanReviewProps, 'onClose' | 'onSave'>>): ReactNode {
-  const save = (): void => {
-    onClose()
-    onSave()
-  }
-  return (
-    <Button variant="quiet" onPress={save}>
-      Save as file…
-    </Button>
   )
 }

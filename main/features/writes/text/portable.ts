@@ -29,12 +29,9 @@ export function toPortableManifest(object: KubeObject): KubeObject {
 
 /** Adds what `toPortableManifest` removes from the live object, except where the manifest has its own value. */
 export function withLocalFields(manifest: KubeObject, live: KubeObject): KubeObject {
-  const serverPaths = ['uid', 'resourceVersion', 'generation', 'creationTimestamp'].map(key => [
-    'metadata',
-    key,
-  ])
+  const serverKeys = ['uid', 'resourceVersion', 'generation', 'creationTimestamp']
   const hasWebhook = valueAt(manifest, conversionClientPath) !== undefined
-  return [...getLocalPaths(live), ...serverPaths, ['status']]
+  return [...getLocalPaths(live), ...serverKeys.map(key => ['metadata', key]), ['status']]
     .filter(path => (path[0] !== 'spec' || hasWebhook) && valueAt(live, path) !== undefined)
     .reduce<unknown>(
       (result, path) => withValue(result, path, valueAt(manifest, path) ?? valueAt(live, path)),

@@ -1,6 +1,6 @@
-import { type ReactNode, useState } from 'react'
-import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { DropdownButton, Menu, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
+import type { ReactNode } from 'react'
+import { SaveMenu } from '#renderer/components/panels/SaveMenu.tsx'
+import { DropdownButton } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { PositionedGraph } from '../layout/useLayout.ts'
 import { drawPng } from './png.ts'
@@ -18,15 +18,9 @@ interface ExportMenuProps {
 
 /** Saves the whole graph, including the parts that are scrolled out of view, as an image. */
 export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): ReactNode {
-  const [request, setRequest] = useState<{
-    readonly format: 'svg' | 'png'
-    readonly graph: PositionedGraph
-  } | null>(null)
-  const openSaveDialog = (format: 'svg' | 'png') => {
+  const save = async (format: 'svg' | 'png', folder: string) => {
     const graph = getGraph()
-    if (graph !== null) setRequest({ format, graph })
-  }
-  const save = async ({ format, graph }: NonNullable<typeof request>, folder: string) => {
+    if (graph === null) throw new Error('The graph is still loading. Try again when it appears.')
     const svg = drawSvg(graph)
     const image =
       format === 'png' ? await drawPng(svg) : new Blob([new XMLSerializer().serializeToString(svg)])
@@ -36,20 +30,15 @@ export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): Rea
     return engine.call('diagnostics.saveImage', { folder, name: fileName, base64: await toBase64(image) })
   }
   return (
-    <>
-      <Menu
-        label="Export"
-        trigger={<DropdownButton isDisabled={isDisabled}>Export</DropdownButton>}
-        entries={formats.map(id => ({ id, label: `${id.toUpperCase()}…`, run: () => openSaveDialog(id) }))}
-      />
-      {request !== null && (
-        <SaveToFolderDialog
-          title={`Export as ${request.format.toUpperCase()}`}
-          {...createSaveProps(folder => save(request, folder))}
-          onClose={() => setRequest(null)}
-        />
-      )}
-    </>
+    <SaveMenu
+      label="Export"
+      trigger={<DropdownButton isDisabled={isDisabled}>Export</DropdownButton>}
+      formats={formats.map(id => ({
+        label: `${id.toUpperCase()}…`,
+        title: `Export as ${id.toUpperCase()}`,
+        save: folder => save(id, folder),
+      }))}
+    />
   )
 }
 

@@ -17,7 +17,7 @@ import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import { groupFindings } from '#shared/admission/findings/types.ts'
+import { groupFindings, severities } from '#shared/admission/findings/types.ts'
 import type { FindingsView as FindingsResult } from '#shared/ipc/index.ts'
 import { toFindingsTable } from '#shared/policy/findings/export.ts'
 import { mergeFindings } from '#shared/policy/findings/view.ts'
@@ -34,7 +34,6 @@ import {
   formatProgress,
   getSeverityTone,
   noFilter,
-  severities,
   severityLabels,
 } from './findingsModel.ts'
 import { ReadSecretsButton } from './ReadSecretsButton.tsx'

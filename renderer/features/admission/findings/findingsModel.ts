@@ -15,9 +15,6 @@ export interface FindingFilter {
 
 export const noFilter: FindingFilter = { text: '', severity: null, engine: '' }
 
-/** Ordered from most to least severe. */
-export const severities: readonly FindingSeverity[] = ['high', 'medium', 'low', 'info']
-
 export const severityLabels: Readonly<Record<FindingSeverity, string>> = {
   high: 'High',
   medium: 'Medium',
