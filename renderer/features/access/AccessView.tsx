@@ -84,10 +84,7 @@ export function AccessView({ context, params }: AccessViewProps): ReactNode {
           ) : typeof result === 'string' ? (
             <EmptyState title={result} />
           ) : (
-            <TabContent
-              {...{ context, params, onChange, result, gaps, query }}
-              isIncomplete={gaps.length > 0}
-            />
+            <TabContent {...{ context, params, onChange, result, gaps, query }} />
           )}
         </div>
       </Tabs>

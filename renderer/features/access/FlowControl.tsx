@@ -9,7 +9,7 @@ import type { TabProps } from './tab.ts'
 const columns = [column('Name'), column('Precedence', 'integer'), column('Priority level'), column('Limit')]
 const resource = { group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resource: 'flowschemas' }
 
-export function FlowControl({ context, params, result, isIncomplete }: TabProps<FlowResult>): ReactNode {
+export function FlowControl({ context, params, result, gaps }: TabProps<FlowResult>): ReactNode {
   const { schemas, match } = result
   const rows = useMemo(
     () =>
@@ -32,7 +32,7 @@ export function FlowControl({ context, params, result, isIncomplete }: TabProps<
   if (schemas.length === 0)
     return (
       <EmptyState
-        title={isIncomplete ? 'Could not load FlowSchemas' : 'No FlowSchemas found'}
+        title={gaps.length > 0 ? 'Could not load FlowSchemas' : 'No FlowSchemas found'}
         detail="FlowSchemas assign requests to the API server’s priority levels."
       />
     )

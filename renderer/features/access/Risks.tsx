@@ -15,7 +15,7 @@ import type { TabProps } from './tab.ts'
 
 const maxItems = 100
 
-export function Risks({ context, result, isIncomplete, gaps }: TabProps<RisksResult>): ReactNode {
+export function Risks({ context, result, gaps }: TabProps<RisksResult>): ReactNode {
   const [showDefaults, setShowDefaults] = useState(false)
   const [filter, setFilter] = useState('')
   const isShown = (isDefault: boolean, text: string): boolean =>
@@ -25,7 +25,7 @@ export function Risks({ context, result, isIncomplete, gaps }: TabProps<RisksRes
     isShown(isDefault, `${rbacLabel(ref)} ${message}`),
   )
   const defaultCount = [...result.paths, ...result.problems].filter(({ isDefault }) => isDefault).length
-  const emptyTitle = isIncomplete ? 'No risks found in what could be checked' : 'No risks found'
+  const emptyTitle = gaps.length > 0 ? 'No risks found in what could be checked' : 'No risks found'
   const renderPath = (path: EscalationPath): ReactNode => (
     <PathItem key={subjectKey(path.subject)} context={context} path={path} />
   )
@@ -74,11 +74,7 @@ export function Risks({ context, result, isIncomplete, gaps }: TabProps<RisksRes
 }
 
 function toRows({ paths, problems }: RisksResult): readonly (readonly string[])[] {
-  const rows = problems.map(({ ref, message, isDefault }) => [
-    rbacLabel(ref),
-    message,
-    isDefault ? 'Yes' : 'No',
-  ])
+  const rows = problems.map(item => [rbacLabel(item.ref), item.message, item.isDefault ? 'Yes' : 'No'])
   return [...toEscalationTable(paths), ...rows]
 }
 

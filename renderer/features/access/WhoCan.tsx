@@ -45,20 +45,14 @@ function toRows(subject: AllowedSubject, formatList = summarizeList): readonly L
   })
 }
 
-function toTable({ subjects }: WhoCanResult, action: string, gaps: readonly string[]): TextTable {
-  const rows = subjects.flatMap(subject => toRows(subject, values => [...new Set(values)].join(', ')))
+function toTable(result: WhoCanResult, action: string, gaps: readonly string[]): TextTable {
+  const rows = result.subjects.flatMap(subject => toRows(subject, values => [...new Set(values)].join(', ')))
   const header = [...columns.map(({ name }) => name), 'Query']
-  return { rows: [header, ...rows.map(({ cells }) => [...cells.map(String), action])], gaps }
+  const body = rows.map(({ cells }) => [...cells.map(String), action])
+  return { rows: [header, ...body], gaps: [...gaps, ...result.disagreements] }
 }
 
-export function WhoCan({
-  context,
-  result,
-  query,
-  onChange,
-  isIncomplete,
-  gaps,
-}: QueryTabProps<WhoCanResult>): ReactNode {
+export function WhoCan({ context, result, query, onChange, gaps }: QueryTabProps<WhoCanResult>): ReactNode {
   const { request, subjects, disagreements, notes, isUnknownResource } = result
   const warnings = [
     ...(isUnknownResource
@@ -83,7 +77,7 @@ export function WhoCan({
     visibleSubjects.find(candidate => subjectKey(candidate) === key?.replace(/^\d+ /, ''))
   const activeSubject = findSubject(activeKey) ?? findSubject(reveal.key) ?? visibleSubjects[0]
   const allowedCount = subjects.filter(({ review }) => review.state !== 'denied').length
-  const isUncertain = isIncomplete || disagreements.length > 0
+  const isUncertain = gaps.length > 0 || disagreements.length > 0
   const verb = query.verb === readVerbs ? 'read' : query.verb.replaceAll(',', ' or ')
   const action = formatAccessRequest({ ...request, verb })
   const showPermissions = (subject: AllowedSubject | undefined): void => {
@@ -107,13 +101,10 @@ export function WhoCan({
             onChange={setShowDefaults}
           >{`Show ${pluralize(defaultCount, 'Kubernetes default')}`}</Checkbox>
         )}
-        {isIncomplete && (
+        {gaps.length > 0 && (
           <Button onPress={() => onChange({ tab: 'permissions', subject: '' })}>Show your permissions</Button>
         )}
-        <CsvMenu
-          name="subjects"
-          getTable={() => toTable(result, action, [...gaps, ...disagreements, ...warnings])}
-        />
+        <CsvMenu name="subjects" getTable={() => toTable(result, action, [...gaps, ...warnings])} />
       </div>
       <SplitPane
         direction="rows"

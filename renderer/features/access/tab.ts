@@ -7,9 +7,7 @@ export interface TabProps<Result> {
   readonly params: AccessParams
   readonly onChange: (changes: Partial<AccessParams>) => void
   readonly result: Result
-  /** True if any data that the result depends on is unreadable, stale or malformed. */
-  readonly isIncomplete: boolean
-  /** The reasons for `isIncomplete`. */
+  /** The data that the result depends on, and that is unreadable, stale or malformed. */
   readonly gaps: readonly string[]
 }
 

@@ -69,3 +69,30 @@ test('tries a policy in another cluster, saves its YAML and applies it', async (
     page.getByRole('grid', { name: 'Policies' }).getByRole('row', { name: /blocked-name/ }),
   ).toContainText('Deny')
 })
+
+test('saves coverage, findings and access as CSV', async ({ page, open }) => {
+  await open()
+  const saveCsv = async (): Promise<string> => {
+    await page.getByRole('button', { name: 'Save', exact: true }).click()
+    await page.getByRole('menuitem', { name: 'CSV…' }).click()
+    return saveFile(page)
+  }
+  await goTo(page, 'coverage')
+  const coverage = await saveCsv()
+  expect(coverage).toMatch(/^Name,Engine,Resources,cert-manager,default,/)
+  expect(coverage).toMatch(/^images-from-our-registry,Kubernetes,deployments,Unknown,Exempt,/m)
+  await goTo(page, 'findings')
+  await expect(
+    page.getByText('Service has no ready endpoints').filter({ visible: true }).first(),
+  ).toBeVisible()
+  expect(await saveCsv()).toMatch(/^high,Service has no ready endpoints,service-not-ready,/m)
+  await goTo(page, 'access')
+  await expect(page.getByRole('grid', { name: 'Subjects' })).toBeVisible()
+  expect(await saveCsv()).toMatch(/^platform-admins,Group,"get, list, watch",cluster-wide,/m)
+  await page.getByRole('tab', { name: 'Permissions' }).click()
+  await expect(page.getByRole('grid', { name: 'Permissions' })).toBeVisible()
+  expect(await saveCsv()).toMatch(/^Resource,Scope,get,.*\r\n.*,Allowed,/)
+  await page.getByRole('tab', { name: 'Risks' }).click()
+  await expect(page.getByRole('list', { name: 'Cluster administrators' })).toBeVisible()
+  expect(await saveCsv()).toContain('Group platform-admins,Cluster administrator,No')
+})

@@ -13,8 +13,7 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
 import { getSourceGaps } from '#shared/kube/index.ts'
 import { coverageLabels, coverageStates } from '#shared/policy/catalog/coverage.ts'
-import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
-import type { TextTable } from '#shared/printing/csv.ts'
+import type { CatalogNamespace, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { namespaceRef } from '../namespaceRef.ts'
 import styles from './Coverage.module.css'
 import { CoverageList } from './CoverageList.tsx'
@@ -42,6 +41,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
   if (allRows === null) return <LoadingOrError noun="coverage" error={error} />
   const openNamespace = (name: string): void =>
     navigate(formatAddress({ view: 'coverage', context, namespace: name }))
+  const gaps = [...getSourceGaps(sources), ...(error ? [error.message] : [])]
   const reset = (): void => {
     setText('')
     setEngine('')
@@ -66,12 +66,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
         />
         {namespace !== '' && <Button onPress={() => openNamespace('')}>Show matrix</Button>}
         <span className={viewStyles.gap} />
-        <CsvMenu
-          name="coverage"
-          getTable={() =>
-            toTable(allRows, namespaces, [...getSourceGaps(sources), ...(error ? [error.message] : [])])
-          }
-        />
+        <CsvMenu name="coverage" getTable={() => ({ rows: toCsvRows(allRows, namespaces), gaps })} />
       </div>
       {rows.length === 0 ? (
         <NoMatches title="No policies or webhooks match the filter" onReset={reset} />
@@ -95,18 +90,11 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
   )
 }
 
-function toTable(
-  rows: readonly CoverageRow[],
-  namespaces: readonly CatalogNamespace[] | null,
-  gaps: readonly string[],
-): TextTable {
+function toCsvRows(rows: readonly CoverageRow[], namespaces: PolicyCatalog['namespaces']): string[][] {
   const header = ['Name', 'Engine', 'Resources', ...(namespaces?.map(({ name }) => name) ?? ['Coverage'])]
   const getStates = (row: CoverageRow): readonly string[] =>
     namespaces?.map(namespace => coverageLabels[row.getCoverage(namespace).state]) ?? [coverageLabels.unknown]
-  return {
-    rows: [header, ...rows.map(row => [row.name, row.engine, row.resources, ...getStates(row)])],
-    gaps,
-  }
+  return [header, ...rows.map(row => [row.name, row.engine, row.resources, ...getStates(row)])]
 }
 
 function filterRows(rows: readonly CoverageRow[], text: string, engine: string): readonly CoverageRow[] {
