@@ -57,14 +57,9 @@ function getVerdict(
 }
 
 /** Shows whether a subject can make a request. If not, lists similar grants and suggests a role. */
-export function RequestCheck({
-  context,
-  result,
-  onChange,
-  isIncomplete,
-}: TabProps<AccessCheckResult>): ReactNode {
+export function RequestCheck({ context, result, onChange, gaps }: TabProps<AccessCheckResult>): ReactNode {
   const { identity, request, isAllowed, grant, review, nearestGrants, draft } = result
-  const { title, tone, note } = getVerdict(result, isIncomplete)
+  const { title, tone, note } = getVerdict(result, gaps.length > 0)
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
   const openDraft = (): void => {
     const choices = { name: 'create', fieldValidation: 'Strict', namespace: request.namespace } as const
@@ -98,7 +93,7 @@ export function RequestCheck({
           <h3>Nearest grants</h3>
           {nearestGrants.length === 0 && (
             <p className="hint-text">
-              {isIncomplete ? 'None among the readable roles.' : 'The subject has no similar permission.'}
+              {gaps.length > 0 ? 'None among the readable roles.' : 'The subject has no similar permission.'}
             </p>
           )}
           <ul className={styles.list}>
