@@ -205,8 +205,6 @@ export interface Draft extends DraftSummary {
   readonly originalText: string | null
   /** Null until the user chooses write options. */
   readonly choices: DraftChoices | null
-  /** Warnings from when the draft was created, such as objects that were left out. */
-  readonly notes: readonly string[]
   /** The draft's file name. */
   readonly file: string
   readonly isSending: boolean
@@ -275,6 +273,7 @@ export const writes = {
       text: text.optional(),
       title: z.string().max(300).optional(),
       choices: draftChoicesSchema.optional(),
+      /** Warnings for every review of the draft, such as objects that were left out. */
       notes: z.array(z.string().max(5000)).max(10_000).optional(),
     }),
   ),

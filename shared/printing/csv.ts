@@ -22,11 +22,13 @@ export interface TextTable {
   readonly rows: readonly (readonly string[])[]
   /** What could not be read or checked. */
   readonly gaps: readonly string[]
+  readonly notes?: readonly string[]
 }
 
-/** Each gap becomes a row that starts with `Incomplete`. Hidden characters become visible placeholders. */
-export function csvTable({ rows, gaps }: TextTable): string {
+/** Gaps and notes become the last rows. Hidden characters become visible placeholders. */
+export function csvTable({ rows, gaps, notes = [] }: TextTable): string {
   const padding = rows[0]?.slice(2).fill('') ?? []
   const gapRows = [...new Set(gaps)].map(gap => ['Incomplete', gap, ...padding])
-  return [...rows, ...gapRows].map(row => csvLine(row.map(escapeHidden))).join('')
+  const noteRows = notes.map(note => ['Note', note, ...padding])
+  return [...rows, ...gapRows, ...noteRows].map(row => csvLine(row.map(escapeHidden))).join('')
 }

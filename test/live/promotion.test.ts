@@ -149,6 +149,8 @@ async function openDraft(object: ObjectRef, from = 'staging'): Promise<Draft> {
 }
 const planDraft = ({ id, text, context }: Draft): Promise<Plan> =>
   app.plan(text, { context, draft: id, method: { type: 'overwrite' } })
+const getNotes = async (draft: Draft): Promise<readonly string[]> =>
+  (await planDraft(draft)).consequences.filter(({ total }) => total === 0).map(({ text }) => text)
 const getImpact = ({ id, steps }: Plan): Promise<Impact> =>
   waitForSettled(
     notify =>
@@ -229,12 +231,15 @@ it('predicts the denials of seeded policies with parameters, and leaves the targ
   expect(await findRejected(accounts, 'replace')).toEqual([])
   const predicted: string[] = []
   const drafts = await Promise.all(cases.map(({ name }) => openDraft(policyRef(name))))
+  // A review also works in a read-only context.
+  await app.engine.handlers['settings.change']({ protectedContexts: ['prod'] }, signal)
   for (const draft of drafts) {
     const { effects, gaps } = await getImpact(await planDraft(draft))
     expect(gaps).toEqual([])
     const causes = effects.find(({ id }) => id === 'denied')?.causes ?? []
     predicted.push(...causes.flatMap(({ examples }) => examples.map(({ ref }) => ref.name)))
   }
+  await app.engine.handlers['settings.change']({ protectedContexts: [] }, signal)
   expect(predicted.length).toBeGreaterThan(seeds.length * 2)
   for (const draft of drafts) await applyDraft(draft)
   await expect.poll(() => findRejected(accounts, 'replace'), { timeout: 30_000 }).toEqual(predicted.sort())
@@ -330,7 +335,7 @@ it('copies no fields that belong to the source, and keeps those of the target', 
   const draft = await openDraft(crdRef(metadata.name))
   expect(objectsOf(draft)[0]?.metadata).toEqual({ name: metadata.name, labels: { staging: 'yes' } })
   expect(draft.text).not.toMatch(/caBundle|^status/m)
-  expect(draft.notes).toEqual([
+  expect(await getNotes(draft)).toEqual([
     expect.stringContaining('CA bundle is left out'),
     expect.stringContaining('prod has no namespace staging'),
   ])
@@ -359,12 +364,11 @@ it('leaves out Secrets, and names what only the target has', async () => {
     'ValidatingAdmissionPolicy secret',
     'ValidatingAdmissionPolicyBinding secret',
   ])
-  expect(draft.notes).toEqual([
+  expect(await getNotes(draft)).toEqual([
     expect.stringContaining('The Secret a/key is left out'),
     expect.stringContaining('prod also has the binding legacy'),
   ])
   const plan = await planDraft(draft)
-  expect(plan.consequences.map(({ text }) => text)).toEqual(expect.arrayContaining([...draft.notes]))
   expect(JSON.stringify([draft, plan])).not.toMatch(/hunter2|aHVudGVyMg/)
 })
 
@@ -396,11 +400,11 @@ it('says when bindings or parameters cannot be read', async () => {
     'Could not find the policy hidden in limited',
   )
   await allow('validatingadmissionpolicies')
-  expect((await openDraft(policyRef('hidden'), 'limited')).notes).toEqual([
+  expect(await getNotes(await openDraft(policyRef('hidden'), 'limited'))).toEqual([
     'Could not list the policy’s bindings or constraints in limited.',
   ])
   await allow('validatingadmissionpolicybindings')
-  expect((await openDraft(policyRef('hidden'), 'limited')).notes).toEqual([
+  expect(await getNotes(await openDraft(policyRef('hidden'), 'limited'))).toEqual([
     'Could not read the parameter of binding hidden (ConfigMap limits) in limited.',
   ])
 })
@@ -443,14 +447,17 @@ it('copies Kyverno and Gatekeeper policies, and creates a constraint after Gatek
 
   const kyverno = await openDraft(toRef('kyverno.io', 'clusterpolicies', 'images'))
   expect(namesOf(kyverno)).toEqual(['ClusterPolicy images', 'PolicyException legacy', 'ConfigMap registries'])
-  expect(kyverno.notes).toEqual([
+  expect(await getNotes(kyverno)).toEqual([
     expect.stringContaining('its name depends on the request'),
     expect.stringContaining('prod does not serve ClusterPolicy (kyverno.io/v1)'),
     expect.stringContaining('prod does not serve PolicyException'),
   ])
 
   const gatekeeper = await openDraft(toRef('templates.gatekeeper.sh', 'constrainttemplates', 'small'))
-  expect([namesOf(gatekeeper), gatekeeper.notes]).toEqual([['ConstraintTemplate small', 'Small no-big'], []])
+  expect([namesOf(gatekeeper), await getNotes(gatekeeper)]).toEqual([
+    ['ConstraintTemplate small', 'Small no-big'],
+    [],
+  ])
   const plan = await planDraft(gatekeeper)
   expect((await getImpact(plan)).effects.map(({ headline }) => headline)).toContain(
     'Would deny 1 existing ConfigMap',

@@ -11,6 +11,7 @@ import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/polic
 import { webhookAsPolicy } from '#shared/policy/catalog/webhooks.ts'
 import { toFindingsTable } from '#shared/policy/findings/export.ts'
 import { areFindingsSettled, type FindingsView } from '#shared/policy/findings/view.ts'
+import type { TextTable } from '#shared/printing/csv.ts'
 import { toEscalationTable } from '#shared/rbac/escalationTable.ts'
 import { pluralize } from '#shared/text/index.ts'
 
@@ -23,14 +24,9 @@ export type Read = <Name extends keyof Views>(
   isSettled: (value: ValueOf<Contract[Name]>) => boolean,
 ) => Promise<ValueOf<Contract[Name]>>
 
-export interface Section {
+export interface Section extends Required<TextTable> {
   /** The number in the summary table. */
   readonly count: number
-  /** The first row is the header. */
-  readonly rows: readonly (readonly string[])[]
-  /** What could not be read or checked. */
-  readonly gaps: readonly string[]
-  readonly notes: readonly string[]
   /** The number of rows that exist, if `rows` lacks some. */
   readonly total?: number
 }
@@ -113,8 +109,8 @@ async function readViolations(read: Read, context: ContextId): Promise<Section> 
 async function readFindings(read: Read, context: ContextId): Promise<Section> {
   const admission = await readAdmissionFindings(read, context)
   const scan = await read('apis.scan', { context, withCounts: false }, value => value.pendingCount === 0)
-  const { rows, gaps } = toFindingsTable(admission, scan)
-  return { count: rows.length - 1, rows, gaps, notes: admission.notes }
+  const table = toFindingsTable(admission, scan)
+  return { ...table, count: table.rows.length - 1 }
 }
 
 async function readAdministrators(read: Read, context: ContextId): Promise<Section> {

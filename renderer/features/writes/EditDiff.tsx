@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import { Button, Chip, Consequences, EmptyState } from '#renderer/components/ui/index.ts'
 import { diffTexts } from '#shared/diff/index.ts'
-import type { Plan } from '#shared/ipc/index.ts'
+import type { Consequence, Plan } from '#shared/ipc/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 import { getStepStatus } from './format.ts'
 import { ImpactSection } from './ImpactSection.tsx'
@@ -79,7 +79,7 @@ function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunR
       </div>
       <div className="scroll-page gap-2">
         {!isReviewing && <ImpactSection plan={plan} steps={getSendableSteps(plan.steps)} />}
-        {plan.canSend && <Consequences consequences={plan.consequences} />}
+        <Consequences consequences={plan.consequences.filter(item => plan.canSend || isDraftNote(item))} />
         <PlanSteps steps={plan.steps} links={{ context: plan.context }} selection={null} />
       </div>
     </>
@@ -125,3 +125,5 @@ function LocalDiff({ draftState: { draft, text, baseText } }: { readonly draftSt
 
 const parseFirstObject = (text: string) =>
   parseManifest(text).documents.find(({ isEmpty }) => !isEmpty)?.object
+
+const isDraftNote = ({ severity, total }: Consequence): boolean => severity === 'warning' && total === 0

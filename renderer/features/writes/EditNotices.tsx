@@ -1,4 +1,4 @@
-import { Banner, Button, ScrollRegion } from '#renderer/components/ui/index.ts'
+import { Banner, Button } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { FieldConflict } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -32,11 +32,6 @@ export function EditNotices({ liveMerge, ...editor }: EditorProps & { readonly l
       )}
       {draft?.liveState === 'failed' && (
         <Banner tone="bad">{`Could not load the live object: ${draft.liveError?.message ?? ''}`}</Banner>
-      )}
-      {draft !== null && draft.notes.length > 0 && (
-        <ScrollRegion className="notice-list" aria-label="Draft notes">
-          <Banner tone="warning">{draft.notes.join(' ')}</Banner>
-        </ScrollRegion>
       )}
       {error !== null && <Banner tone="bad">{error}</Banner>}
       {liveMerge.error !== null && (

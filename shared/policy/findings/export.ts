@@ -34,7 +34,7 @@ export function getFindingsGaps({ sources, pendingCount, sampleRuns }: FindingsV
 }
 
 /** The findings of the admission checks and of the CRD scan, for CSV and reports. */
-export function toFindingsTable(admission: FindingsView, scan: ExtraFindings): TextTable {
+export function toFindingsTable(admission: FindingsView, scan: ExtraFindings): Required<TextTable> {
   const view = mergeFindings(admission, scan)
   const { findings, omitted, sources, engineGaps = [] } = view
   const rows = findings.map(({ severity, title, id, objects, evidence, fix }) => {
@@ -43,6 +43,7 @@ export function toFindingsTable(admission: FindingsView, scan: ExtraFindings): T
   })
   return {
     rows: [['Severity', 'Finding', 'Check', 'Objects', 'Evidence', 'Fix'], ...rows],
+    notes: admission.notes,
     gaps: [
       ...[getSourceGaps(sources), engineGaps, scan.notes].flat(),
       ...(areFindingsSettled(view) ? [] : ['Some checks did not finish.']),

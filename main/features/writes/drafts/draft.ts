@@ -48,7 +48,6 @@ export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
     liveState,
     isSending,
     choices: metadata.choices ?? null,
-    notes: metadata.notes ?? [],
     file: fileNameOf(metadata),
     liveVersion: live?.metadata.resourceVersion ?? '',
     ...(liveError === undefined ? {} : { liveError }),

@@ -115,8 +115,7 @@ function FindingsTab({ context, result, selectedKey, hasCrdGaps, saveMenu }: Fin
   const selected =
     rows.find(({ members }) => members.some(({ key }) => key === selectedKey)) ?? rows[0] ?? null
   const select = (key: string) => navigate(urlFor.findings(context, key), { replace: true })
-  if (result.findings.length === 0)
-    return <NoFindings context={context} result={result} hasCrdGaps={hasCrdGaps} />
+  if (result.findings.length === 0) return <NoFindings {...{ context, result, hasCrdGaps, saveMenu }} />
   return (
     <>
       <Toolbar result={result} filter={filter} onChange={setFilter} saveMenu={saveMenu} />
@@ -201,7 +200,7 @@ function getScopeNotes(result: FindingsResult): readonly string[] {
 }
 
 /** Distinguishes a clean result from an incomplete check. */
-function NoFindings({ context, result, hasCrdGaps }: Omit<FindingsTabProps, 'selectedKey' | 'saveMenu'>) {
+function NoFindings({ context, result, hasCrdGaps, saveMenu }: Omit<FindingsTabProps, 'selectedKey'>) {
   const unreadable = result.sources.filter(({ state }) => state === 'unreadable')
   if (result.pendingCount > 0 || result.sources.some(({ state }) => state === 'loading'))
     return <EmptyState title="Checking admission configuration…" detail={formatProgress(result)} />
@@ -212,13 +211,19 @@ function NoFindings({ context, result, hasCrdGaps }: Omit<FindingsTabProps, 'sel
         title="Check incomplete"
         detail="Some resources could not be loaded, so they may have problems that are not shown."
         causes={formatLoadErrors(result)}
+        actions={saveMenu}
       />
     )
   return (
     <EmptyState
       tone={hasCrdGaps ? 'unknown' : 'good'}
       title="No findings"
-      actions={<ReadSecretsButton context={context} result={result} />}
+      actions={
+        <>
+          <ReadSecretsButton context={context} result={result} />
+          {saveMenu}
+        </>
+      }
       detail={
         <>
           Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates
