@@ -2,7 +2,7 @@ import { type ReactElement, type ReactNode, useState } from 'react'
 import { DropdownButton, Menu, type MenuEntry, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { createSaveProps } from './saving.ts'
 
-interface SaveFormat {
+export interface SaveFormat {
   readonly label: string
   /** The title of the dialog. */
   readonly title: string
