@@ -7,6 +7,7 @@ import type { DriftParams } from '#renderer/routing/index.ts'
 import { describeCell, isDrift } from '#shared/drift/table.ts'
 import type { DriftCell, DriftItem } from '#shared/drift/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import styles from './Drift.module.css'
 import { DriftDetail } from './DriftDetail.tsx'
 import { formatObjectName, getCellMark } from './driftRows.ts'
 
@@ -23,8 +24,6 @@ interface DriftGridProps extends DriftProps {
 }
 
 const minColumnWidth = 220
-/** In a lower window, the tab scrolls. */
-const minHeight = 320
 
 /** The matrix, with the details of the selected cell below it. */
 export function DriftGrid({ contexts, items, isLoading, params, onChange }: DriftGridProps): ReactNode {
@@ -60,7 +59,7 @@ export function DriftGrid({ contexts, items, isLoading, params, onChange }: Drif
   }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the matrix and its details
-    <div className="pane" style={{ minHeight }} onKeyDown={onKeyDown}>
+    <div className={styles.grid} onKeyDown={onKeyDown}>
       <SplitPane
         isExpandable
         direction="rows"
