@@ -7,8 +7,8 @@ import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { TryInClusterButton } from '#renderer/components/view/TryInClusterButton.tsx'
 import { useContextLabels, useSettings, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
-import { compare, diffLines } from '#shared/diff/index.ts'
-import type { DriftCell, DriftItem } from '#shared/drift/types.ts'
+import { compare, type DiffNode, diffLines } from '#shared/diff/index.ts'
+import type { DriftCell, DriftItem, DriftSides } from '#shared/drift/types.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { formatObjectName, toggleExpected } from './driftRows.ts'
@@ -83,10 +83,7 @@ function ObjectDiff({
   const getLabel = useContextLabels()
   const { value, error } = useStream('drift.sides', { reference, context, item: item.id })
   const sides = error === null ? value?.[index] : undefined
-  const rows = useMemo(
-    () => sides && diffLines(compare(sides.reference ?? undefined, sides.object ?? undefined)),
-    [sides],
-  )
+  const rows = useMemo(() => sides && diffLines(compareSides(sides)), [sides])
   if (cell.state === 'same' && value?.length === 0 && !isLoading)
     return <EmptyState title={`Not in ${getLabel(reference)} or ${getLabel(context)}`} />
   const links = cell.differences[index] ?? { reference: item.object, object: item.object }
@@ -108,6 +105,12 @@ function ObjectDiff({
       )}
     </>
   )
+}
+
+function compareSides({ reference, object }: DriftSides): DiffNode {
+  if (reference === null && object !== null) return { type: 'added', after: object }
+  if (object === null && reference !== null) return { type: 'removed', before: reference }
+  return compare(reference, object)
 }
 
 interface SideLinkProps extends ContextProps {

@@ -276,5 +276,8 @@ test('shows how production differs from staging, and exports that', async ({ pag
     await page.getByRole('button', { name: 'Open and compare' }).click()
     await expect(roleCells).toHaveText([/^missing/i, /^Unknown/])
     await expect(page.getByRole('group', { name: 'Not compared' })).toContainText('Incomplete')
+    await roleCells.first().click()
+    await expect(comparison).toContainText('kind: ClusterRole')
+    await expect(comparison).not.toContainText('null')
   })
 })
