@@ -80,6 +80,7 @@ function bundleMain(): Promise<readonly string[]> {
       'snapshot-worker': join(root, 'main/offline/snapshot/worker.ts'),
       'admission-worker': join(root, 'main/features/admission/trace/worker.ts'),
       'helm-worker': join(root, 'main/features/helm/worker.ts'),
+      'timeline-worker': join(root, 'main/features/timeline/worker.ts'),
       'upgrade-worker': join(root, 'main/features/upgrade/crds/worker.ts'),
       'access-worker': join(root, 'main/features/access/worker.ts'),
       'network-worker': join(root, 'main/features/network/worker.ts'),

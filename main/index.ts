@@ -12,7 +12,7 @@ runDesktop({
   createEngine: async version => {
     const env = await shellEnv
     trustExtraCas(env?.NODE_EXTRA_CA_CERTS)
-    return createEngine({ host: 'electron', version, shellEnv: env, preloadSample: true })
+    return createEngine({ host: 'electron', version, shellEnv: env, preloadSample: true, isRecording: true })
   },
 })
 

@@ -24,6 +24,7 @@ export interface ServeCommandOptions extends GlobalOptions {
 export async function serveCommand(options: ServeCommandOptions): Promise<void> {
   const engine = await startEngine({
     preloadSample: options.snapshot === undefined,
+    isRecording: true,
     kubeconfig: options.kubeconfig,
     impersonate: options.impersonate,
   })

@@ -34,6 +34,7 @@ import { createObjectService } from '#main/features/resources/object/handlers.ts
 import { isSecret, maskSecret } from '#main/features/resources/object/secrets.ts'
 import { createSearch } from '#main/features/search/index.ts'
 import { createTerminals } from '#main/features/terminals/index.ts'
+import { createTimeline } from '#main/features/timeline/index.ts'
 import { createTransfers } from '#main/features/transfers/index.ts'
 import { createUpgrade, type Upgrade } from '#main/features/upgrade/index.ts'
 import { createUsage } from '#main/features/usage/index.ts'
@@ -93,6 +94,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const helm = createHelm(services)
   const views = createViewHandlers(services, traces, helm, streams.openPort)
   const upgrade = createUpgrade({ ...services, views, readReleaseObjects: helm.readObjects })
+  const timeline = createTimeline(services, options.isRecording)
   const unwatchSettings = settings.watch()
   const { version, host } = options
   const platform = `${process.platform} ${process.arch}`
@@ -115,6 +117,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...writeServices.handlers,
       ...views,
       ...upgrade.handlers,
+      ...timeline.handlers,
       ...createMultiClusterHandlers(services, helm, { ...views, ...upgrade.handlers }),
       ...createPromotionHandlers({
         ...services,
@@ -127,6 +130,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...settingsHandlers(settings, {
         ...{ settingsFile, logFile, pastedFolder: join(folder, 'kubeconfigs') },
         ...writeServices.storage,
+        ...timeline.storage,
       }),
       ...services.diagnostics.handlers({
         info: { version, host, node: process.versions.node, platform, settingsFile, logFile },
@@ -142,12 +146,13 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     wake: () => contexts.wake(),
     close: async () => {
       const closing = Promise.all([streams.close(), writeServices.writes.close(), tokenUpdatesSettled()])
+      const recording = timeline.close()
       unwatchSettings()
       contexts.closeAll()
       traces.close()
       objects.close()
       kubeconfig.close()
-      await closing
+      await Promise.all([closing, recording])
       await snapshots.closeAll()
       await sample.stop()
       log.close()

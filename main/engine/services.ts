@@ -43,6 +43,8 @@ export interface EngineOptions {
   readonly useTerminal?: boolean
   /** If the sample cluster is the only context, start it early, while the window loads. */
   readonly preloadSample?: boolean
+  /** Records the timeline of open contexts. Otherwise, recording starts when a timeline is requested. */
+  readonly isRecording?: boolean
   /**
    * Login shell variables. They override `env`, except for locating the settings folder. Null if the shell
    * failed.

@@ -140,7 +140,7 @@ export type Settings = import('zod').infer<typeof settingsSchema>
 export const maxUsedNamespaces = 20
 
 /** `pasted` holds pasted kubeconfigs, `drafts` unapplied edits, and `history` the writes that can be undone. */
-const storageCategorySchema = z.enum(['settings', 'log', 'pasted', 'drafts', 'history'])
+const storageCategorySchema = z.enum(['settings', 'log', 'pasted', 'drafts', 'history', 'timeline'])
 export type StorageCategory = import('zod').infer<typeof storageCategorySchema>
 
 /** Data that Gatehouse stores locally. */

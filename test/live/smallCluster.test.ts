@@ -1,7 +1,11 @@
-/** Suites that need only a few objects. `policyTemplates` is last, because its policies affect later writes. */
+/**
+ * Suites that need only a few objects. `timeline` is first, because it needs an idle cluster. `policyTemplates` is
+ * last, because its policies affect later writes.
+ */
 import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({
+  timeline: () => import('./timeline.suite.ts'),
   watchFallback: () => import('./watchFallback.suite.ts'),
   network: () => import('./network.suite.ts'),
   kinds: () => import('./kinds.suite.ts'),

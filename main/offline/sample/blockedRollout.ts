@@ -95,9 +95,16 @@ function withStalledRollout(
     message: text,
   })
   const generation = (metadata.generation ?? 1) + 1
+  const managedFields =
+    metadata.managedFields?.map(entry => ({ ...entry, time: toTimestamp(startedAt) })) ?? []
   return {
     ...deployment,
-    metadata: { ...metadata, generation, annotations: { ...metadata.annotations, ...revision } },
+    metadata: {
+      ...metadata,
+      generation,
+      managedFields,
+      annotations: { ...metadata.annotations, ...revision },
+    },
     spec: { ...(spec as object), template: makePodTemplate(updatedWorkload) },
     status: {
       ...(status as object),

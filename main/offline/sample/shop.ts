@@ -127,7 +127,7 @@ function addCatalogAndSearch(builder: SampleBuilder): void {
     labels: { team },
     data: { 'flags.yaml': 'newCheckout: true\nvouchers: false\nsearchSuggestions: true\n' },
   })
-  builder.apply(features, { time: builder.ago(3 * dayMs) })
+  builder.apply(features, { time: builder.ago(18 * minuteMs) })
 }
 
 function addThumbnails(builder: SampleBuilder): void {

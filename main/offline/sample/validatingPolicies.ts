@@ -1,5 +1,5 @@
 import type { SampleBuilder } from './builder.ts'
-import { dayMs, makeObject, selectorWith } from './objects.ts'
+import { dayMs, makeObject, minuteMs, selectorWith } from './objects.ts'
 
 type ObjectFields = Readonly<Record<string, unknown>>
 
@@ -257,7 +257,7 @@ function addDeployWindow(builder: SampleBuilder): void {
       ],
     },
   })
-  addBinding(builder, 'deploy-window-payments', 70, {
+  addBinding(builder, 'deploy-window-payments', (38 * minuteMs) / dayMs, {
     policyName: 'deploy-window',
     paramRef: { name: 'deploy-window', namespace: 'payments', parameterNotFoundAction: 'Deny' },
     matchResources: matchTeam('payments'),
@@ -319,7 +319,7 @@ function addUnboundPolicyAndOrphanBinding(builder: SampleBuilder): void {
       ],
     },
   })
-  addBinding(builder, 'owners-required', 110, {
+  addBinding(builder, 'owners-required', (9 * minuteMs) / dayMs, {
     policyName: 'owners-required',
     matchResources: matchTeam('platform'),
     validationActions: ['Deny'],

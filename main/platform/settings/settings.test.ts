@@ -84,6 +84,8 @@ test('measures and clears stored data', async () => {
     pastedFolder: path.join(dir, 'pasted'),
     draftsFolder: path.join(dir, 'drafts'),
     historyFile: path.join(dir, 'journal.jsonl'),
+    timelineFolder: path.join(dir, 'timeline'),
+    clearTimeline: async () => undefined,
     clearWrites: async (category: string) => {
       if (category === 'drafts') throw new Error('EACCES')
       for (const suffix of ['', '.1']) rmSync(paths.historyFile + suffix)

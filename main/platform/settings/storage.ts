@@ -13,34 +13,38 @@ export interface StoragePaths {
   readonly historyFile: string
   /** Clears drafts or history through their stores, which also keep them in memory. */
   readonly clearWrites: (category: WriteDataKind) => Promise<void>
+  readonly timelineFolder: string
+  readonly clearTimeline: () => Promise<void>
 }
 
 type WriteDataKind = 'drafts' | 'history'
 
 /** Returns the disk usage of each category. Missing files count as zero. */
 export function getStorageUsage(paths: StoragePaths): readonly StoredItem[] {
-  const { settingsFile, logFile, pastedFolder, draftsFolder, historyFile } = paths
+  const { settingsFile, logFile, pastedFolder, draftsFolder, historyFile, timelineFolder } = paths
   return [
     { category: 'settings', path: settingsFile, ...getDiskUsage(listRelatedFiles(settingsFile)) },
     { category: 'log', path: logFile, ...getDiskUsage(listRelatedFiles(logFile)) },
     { category: 'pasted', path: pastedFolder, ...getDiskUsage(listFiles(pastedFolder)) },
     { category: 'drafts', path: draftsFolder, ...getDiskUsage(listFiles(draftsFolder)) },
     { category: 'history', path: historyFile, ...getDiskUsage(listRelatedFiles(historyFile)) },
+    { category: 'timeline', path: timelineFolder, ...getDiskUsage(listFiles(timelineFolder, true)) },
   ]
 }
 
 /** @throws AppError `badConfig` */
 export async function clearStorage(
-  category: WriteDataKind | 'log' | 'pasted',
+  category: WriteDataKind | 'log' | 'pasted' | 'timeline',
   paths: StoragePaths,
 ): Promise<void> {
   const { logFile: log, pastedFolder: pasted, draftsFolder: drafts, historyFile: history } = paths
   try {
     if (category === 'log') clearLog(log)
     else if (category === 'pasted') for (const file of listFiles(pasted)) rmSync(file, { force: true })
+    else if (category === 'timeline') await paths.clearTimeline()
     else await paths.clearWrites(category)
   } catch (error) {
-    const location = { log, pasted, drafts, history }[category]
+    const location = { log, pasted, drafts, history, timeline: paths.timelineFolder }[category]
     throw appError('badConfig', `Could not clear ${location}: ${errorMessage(error)}.`)
   }
 }
@@ -58,11 +62,11 @@ function listRelatedFiles(file: string): readonly string[] {
   return listFiles(path.dirname(file)).filter(other => other === file || other.startsWith(`${file}.`))
 }
 
-function listFiles(folder: string): readonly string[] {
+function listFiles(folder: string, recursive = false): readonly string[] {
   try {
-    return readdirSync(folder, { withFileTypes: true })
+    return readdirSync(folder, { withFileTypes: true, recursive })
       .filter(entry => entry.isFile())
-      .map(entry => path.join(folder, entry.name))
+      .map(entry => path.join(entry.parentPath, entry.name))
   } catch {
     return [] // The folder has not been created yet.
   }

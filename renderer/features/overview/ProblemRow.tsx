@@ -3,7 +3,7 @@ import { ObjectName, objectKey } from '#renderer/components/problems/CauseNotice
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { urlFor } from '#renderer/routing/index.ts'
+import { formatAddress, urlFor } from '#renderer/routing/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { healthTone } from '#shared/kinds/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
@@ -47,6 +47,9 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
       <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
       <span className="action-row">
         {finding !== '' && <CardLink to={urlFor.findings(context, finding)}>Finding</CardLink>}
+        <CardLink to={formatAddress({ view: 'timeline', context, since: '', problem: problem.id })}>
+          Changes
+        </CardLink>
         {firstAffectedRef && <CardLink to={urlFor.object(context, firstAffectedRef, 'tree')}>Map</CardLink>}
       </span>
       {!isExpanded && detail !== '' && (

@@ -1,4 +1,4 @@
-import { announce, announceError, Button, Section } from '#renderer/components/ui/index.ts'
+import { announce, announceError, Button, Checkbox, Section } from '#renderer/components/ui/index.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSettings, useSnapshots } from '#renderer/platform/live/index.ts'
@@ -14,10 +14,19 @@ export function Storage() {
   return (
     <>
       <Note>
-        Drafts and the change history are the only cluster content saved to disk. They contain no Secret
-        values. The Gatehouse log contains no credentials. Only you can read these files.
+        Drafts, the change history and the timeline are the only cluster content saved to disk. They contain
+        no Secret values. The Gatehouse log contains no credentials. Only you can read these files.
       </Note>
       <StoredFiles />
+      <Section title="Timeline">
+        <Checkbox
+          isChecked={settings.recordTimeline}
+          onChange={recordTimeline => saveSettings({ recordTimeline })}
+          description="Keeps up to 30 days, 5,000 changes and 100 MB for each context. Turning this off does not delete the recorded changes."
+        >
+          Record changes to policies, webhooks, CRDs and RBAC while a context is open
+        </Checkbox>
+      </Section>
       <Snapshots />
       <SavedData settings={settings} />
       <ImportExport settings={settings} />

@@ -51,6 +51,13 @@ const storageLabels: Readonly<Record<StorageCategory, StorageLabels>> = {
     consequence:
       'The change history of all contexts is deleted, so you can no longer undo those changes. Clusters are not affected.',
   },
+  timeline: {
+    title: 'Timeline',
+    buttonText: 'Delete…',
+    confirmTitle: 'Delete the recorded timeline?',
+    consequence:
+      'The recorded changes and earlier versions of all contexts are deleted. If recording is on, it starts again from the current state of each open context. Clusters are not affected.',
+  },
 }
 
 const historyCountQuery = { search: '', context: '', from: 0, count: 1 }

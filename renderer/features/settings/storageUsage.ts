@@ -30,6 +30,7 @@ function formatContents({ category, files }: StoredItem, counts: StorageCounts):
       return formatCount(counts.historyEntries, 'entry', 'entries')
     case 'settings':
     case 'log':
+    case 'timeline':
       return files > 1 ? `${files} files` : ''
     default:
       return assertNever(category)

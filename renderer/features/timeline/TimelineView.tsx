@@ -1,5 +1,73 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
+import { objectKey } from '#renderer/components/problems/CauseNotice.tsx'
+import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
+import { Button, Select, TimeAgo } from '#renderer/components/ui/index.ts'
+import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
+import styles from '#renderer/components/view/SourceView.module.css'
+import { StatusNote } from '#renderer/components/view/StatusNote.tsx'
+import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
+import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
+import { formatAddress, navigate } from '#renderer/routing/index.ts'
+import { parseAge } from '#shared/kube/index.ts'
+import { ChangeList } from './ChangeList.tsx'
 
-export function TimelineView(): ReactNode {
-  return null
+const ranges = ['15m', '1h', '6h', '24h', '7d', '30d']
+/** The start of a problem is approximate, and often the same second as its cause. */
+const problemToleranceMs = 60_000
+
+/** What changed in the cluster, or on the objects of one problem before it began. */
+export function TimelineView(props: ContextProps & Readonly<Record<'since' | 'problem', string>>): ReactNode {
+  const { context } = props
+  const [namespace, setNamespace] = useState('')
+  const [filter, setFilter] = useState('')
+  const [refreshCount, setRefreshCount] = useState(0)
+  const { names } = useNamespaces([context])
+  const problem = useProblems(context)?.problems.find(({ id }) => id === props.problem)
+  const range = parseAge(props.since) ? props.since : problem ? '24h' : '1h'
+  const objects = problem && [problem.responsibleObject, ...problem.chain, ...problem.affected].map(objectKey)
+  const until = problem?.since ? problem.since + problemToleranceMs : undefined
+  const params = { context, durationMs: parseAge(range) ?? 0, namespace, refreshCount, objects, until }
+  const { value, error } = useStream('timeline.changes', params, { updateWith: 'refreshCount' })
+  const show = (since: string, id: string): void =>
+    navigate(formatAddress({ view: 'timeline', context, since, problem: id }))
+  const options = [...new Set([...ranges, range])].map(id => ({ id, label: id }))
+  return (
+    <div className={styles.view}>
+      <h1 className="visually-hidden">Timeline</h1>
+      <div className={styles.toolbar}>
+        <TextFilter label="Filter changes" value={filter} onChange={setFilter} />
+        <Select label="Last" value={range} options={options} onChange={id => show(id, props.problem)} />
+        <ChoiceFilter
+          label="Namespace"
+          choices={names}
+          value={namespace}
+          onChange={setNamespace}
+          allowsCustomValue
+        />
+        <Button isPending={value?.isLoading === true} onPress={() => setRefreshCount(refreshCount + 1)}>
+          Refresh
+        </Button>
+        <span className="hint-text">{value?.isLoading === false && <TimeAgo since={value.readAt} />}</span>
+        {problem && <Button onPress={() => show('', '')}>Show all changes</Button>}
+      </div>
+      <div className={styles.notes}>
+        {problem && (
+          <StatusNote
+            title={until ? 'Before the problem began' : 'Objects of the problem'}
+            detail={problem.title}
+          />
+        )}
+        {value?.incomplete.length ? (
+          <StatusNote tone="unknown" title="Incomplete" detail={value.incomplete.join(' ')} />
+        ) : null}
+      </div>
+      {value === null || error !== null || (value.isLoading && value.changes.length === 0) ? (
+        <LoadingOrError noun="changes" error={error} />
+      ) : (
+        <ChangeList context={context} timeline={value} filter={filter} />
+      )}
+    </div>
+  )
 }

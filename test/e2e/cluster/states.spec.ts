@@ -308,3 +308,32 @@ test('shows a notice and negative ages if the local clock is an hour behind', as
   await expect(page.getByRole('row', { name: /hostile/ })).toContainText(/-\d+m$/)
   await expect(page.locator('[data-view-active]')).toContainText("The API server's clock is 60m ahead")
 })
+
+test('the timeline shows the diff of a recorded change until the recording is deleted', async ({
+  page,
+  open,
+}) => {
+  await cluster.kubectl(['create', 'clusterrole', 'recorded', '--verb=get', '--resource=pods'])
+  await open({ kubeconfig: cluster.kubeconfig })
+  await testClusterRow(page).dblclick()
+  await openSection(page, 'Timeline')
+  const rows = page.getByRole('grid', { name: 'Changes' }).getByRole('row', { name: /ClusterRole.*recorded/ })
+  await expect(rows).toContainText('kubectl-create')
+  await expect(page.getByRole('button', { name: 'Refresh' })).toBeEnabled()
+  await cluster.kubectl(['delete', 'clusterrole', 'recorded'])
+  await rows.filter({ hasText: 'Deleted' }).click()
+  await expect(page.getByRole('complementary', { name: 'Change details' })).toContainText('- pods')
+  await expectAccessible(page)
+
+  await goTo(page, '/settings/storage')
+  const checkbox = page.getByRole('checkbox', { name: /^Record changes/ })
+  await checkbox.press('Space')
+  await expect(checkbox).not.toBeChecked()
+  await page.getByRole('button', { name: 'Delete Timeline' }).click()
+  await page
+    .getByRole('alertdialog')
+    .or(page.getByRole('dialog'))
+    .getByRole('button', { name: 'Delete' })
+    .click()
+  await expect(page.getByRole('button', { name: 'Delete Timeline' })).toBeDisabled()
+})

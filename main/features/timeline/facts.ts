@@ -1,0 +1,144 @@
+/** Reduces listed objects to the facts that `foldFacts` combines into changes. */
+import type { TimelineChange } from '#shared/ipc/index.ts'
+import { type LinkedObject, mainOwner } from '#shared/kinds/index.ts'
+import * as kube from '#shared/kube/index.ts'
+import { pluralize, truncate } from '#shared/text/index.ts'
+import { createdAt, findCreation, mapPage, type Page, readWrites, type Write } from './objects.ts'
+
+export interface Fact extends TimelineChange {
+  /** The key of the Helm release that the object belongs to. */
+  readonly release?: string
+  /** Set if the write can have started a rollout. */
+  readonly trigger?: 'creation' | 'restart' | 'template' | undefined
+  /** A size that was set through the scale subresource, which records no time. */
+  readonly replicas?: number
+  /** An event about the size of a Deployment's ReplicaSet. */
+  readonly step?: { readonly set: string; readonly from: number; readonly to: number }
+}
+
+interface ReadOptions {
+  readonly info: kube.ResourceInfo
+  readonly from: number
+  /** The field manager of a control plane that runs as one program. */
+  readonly controlPlane: string | undefined
+}
+
+const { at, listAt, numberAt, textAt, timeAt } = kube
+const controlPlanePattern =
+  /^(kube-(apiserver|controller-manager|scheduler)|kubelet|k3s|.*cloud-controller-manager|clusterrole-aggregation-controller|api-priority-and-fairness-.*)$/
+/** Tools that people run. Their writes count even on objects that a controller owns. */
+const interactivePattern = /^(kubectl|gatehouse|k9s|oc$)/
+const routineFieldPattern = /^status\b|^metadata\.annotations.*(leader|heartbeat|last-?updated|renew-?time)/i
+const bookkeepingPattern = /^(status\b|metadata\.(finalizers|ownerReferences|.*last-applied-configuration))/
+
+/** Events that report a change which leaves no trace in metadata. Most others report status. */
+const eventChanges: Readonly<Record<string, Pick<Fact, 'type' | 'summary'>>> = {
+  'Node RemovingNode': { type: 'deleted', summary: 'Removed from the cluster' },
+  'Node Rebooted': { type: 'updated', summary: 'Rebooted' },
+  'Node NodeSchedulable': { type: 'updated', summary: 'Uncordoned' },
+  'Pod Evicted': { type: 'deleted', summary: 'Evicted' },
+  'Pod Preempted': { type: 'deleted', summary: 'Preempted' },
+}
+
+export function readFacts(body: Uint8Array, options: ReadOptions): Page<Fact> {
+  const read = options.info.group === '' && options.info.kind === 'Event' ? readEvent : readObject
+  const isKept = ({ time, replicas }: Fact): boolean => time >= options.from || replicas !== undefined
+  return mapPage(body, object => read(object, options).filter(isKept))
+}
+
+/** Reads an owner reference or an event's object. */
+function toLink(reference: unknown, namespace: string): LinkedObject {
+  const [kind, name] = [textAt(reference, 'kind'), textAt(reference, 'name')]
+  const groupVersion = kube.parseApiVersion(textAt(reference, 'apiVersion') || 'v1')
+  const ref = kube.toRef({ ...groupVersion, resource: kube.guessResourceName(kind) }, namespace, name)
+  return { kind, namespace, name, ref }
+}
+
+function readObject(item: kube.KubeObject, options: ReadOptions): readonly Fact[] {
+  const { namespace, name, labels } = kube.identityOf(item)
+  const { kind } = options.info
+  const object = { kind, namespace, name, ref: kube.toRef(options.info, namespace, name) }
+  const [, release, revision] = /^sh\.helm\.release\.v1\.(.+)\.v(\d+)$/.exec(name) ?? []
+  if (release !== undefined && labels.owner === 'helm') {
+    // Helm writes its releases as `Helm`, and all other objects as `helm`.
+    const manager = readWrites(item).at(-1)?.manager.toLowerCase() ?? ''
+    const status = ['deployed', 'superseded', undefined].includes(labels.status) ? '' : ` (${labels.status})`
+    const type = revision === '1' ? 'created' : 'updated'
+    const link = { kind: 'HelmRelease', namespace, name: release, ref: null }
+    const summary = `${type === 'created' ? 'Installed' : 'Deployed'} revision ${revision}${status}`
+    return [{ time: createdAt(item), object: link, type, source: 'helm', manager, summary }]
+  }
+  const helm = (key: string): string => textAt(item, 'metadata', 'annotations', `meta.helm.sh/release-${key}`)
+  const facts = [...readMetadata(item, object, options), ...readRollout(item, object)]
+  return facts.map(fact => ({ ...fact, release: `HelmRelease/${helm('namespace')}/${helm('name')}` }))
+}
+
+/** The object's creation, updates and pending deletion, without the routine work of controllers. */
+function readMetadata(item: kube.KubeObject, object: LinkedObject, options: ReadOptions): readonly Fact[] {
+  const { kind, namespace, name } = object
+  const isOwned = mainOwner(item) !== null
+  const isRoutine = ({ manager, fields }: Write): boolean =>
+    manager === options.controlPlane ||
+    controlPlanePattern.test(manager) ||
+    fields.some(field => routineFieldPattern.test(field))
+  const isListed = (write: Write): boolean =>
+    interactivePattern.test(write.manager) || !(isOwned || isRoutine(write))
+  const writes = readWrites(item)
+  const creation = findCreation(item, writes)
+  const facts: Fact[] = []
+  const add = (time: number, type: Fact['type'], summary: string, fields: Partial<Fact>): void =>
+    void facts.push({ time, object, type, summary, source: 'metadata', manager: '', ...fields })
+  // The control plane creates ServiceAccounts without any fields, so they have no field manager.
+  const isDefaultAccount = kind === 'ServiceAccount' && (name === 'default' || namespace === 'kube-system')
+  const isCreationListed = creation
+    ? isListed(creation)
+    : !isOwned && (writes.length === 0 ? !isDefaultAccount : writes.some(isListed))
+  if (isCreationListed || (kind === 'Node' && writes.some(({ manager }) => manager === 'kubelet')))
+    add(createdAt(item), 'created', 'Created', { manager: creation?.manager ?? '', trigger: 'creation' })
+  for (const { manager, time, ...write } of writes.filter(other => other !== creation && isListed(other))) {
+    const fields = write.fields.filter(field => !bookkeepingPattern.test(field))
+    const replicas = numberAt(item, 'spec', 'replicas')
+    const trigger = fields.some(field => field.startsWith('spec.template')) ? 'template' : undefined
+    if (time === 0 && replicas !== null && fields.join() === 'spec.replicas')
+      add(0, 'updated', `Scaled to ${pluralize(replicas, 'replica')}`, { manager, replicas })
+    else if (fields.length === 1 && fields.join().endsWith('/restartedAt"]'))
+      add(time, 'updated', 'Restarted', { manager, trigger: 'restart' })
+    else if (fields.length > 0) add(time, 'updated', describeUpdate(fields), { manager, trigger })
+  }
+  // `deletionTimestamp` is the end of the grace period.
+  const graceMs = 1000 * (numberAt(item, 'metadata', 'deletionGracePeriodSeconds') ?? 0)
+  if (!isOwned)
+    add(timeAt(item, 'metadata', 'deletionTimestamp') - graceMs, 'deleted', 'Deletion requested', {})
+  return facts
+}
+
+function describeUpdate(fields: readonly string[]): string {
+  if (fields.join() === 'spec.unschedulable') return 'Cordoned'
+  if (fields.length <= 3) return `Updated ${fields.join(' or ')}`
+  const sections = new Set(fields.map(field => /^[\w-]*/.exec(field)?.[0]))
+  return `Updated some of ${fields.length} fields in ${[...sections].join(', ')}`
+}
+
+/** The creation of a ReplicaSet or ControllerRevision is a rollout of its owner. */
+function readRollout(item: kube.KubeObject, link: LinkedObject): readonly Fact[] {
+  const [owner] = listAt(item, 'metadata', 'ownerReferences')
+  if (owner === undefined || !['ReplicaSet', 'ControllerRevision'].includes(link.kind)) return []
+  const containers = listAt(at(item, 'data') ?? item, 'spec', 'template', 'spec', 'containers')
+  const images = containers.map(container => textAt(container, 'image')).join(', ')
+  const summary = truncate(`Rolled out ${images || link.name}`, 300)
+  const [time, object] = [createdAt(item), toLink(owner, link.namespace)]
+  return [{ time, object, type: 'updated', source: 'rollout', manager: '', summary, related: [link] }]
+}
+
+function readEvent(event: kube.KubeObject): readonly Fact[] {
+  const object = toLink(event.involvedObject, textAt(event, 'involvedObject', 'namespace'))
+  const time = timeAt(event, 'lastTimestamp') || timeAt(event, 'eventTime')
+  const fact = { time, object, source: 'event', manager: '' } as const
+  const [reason, message] = [`${object.kind} ${textAt(event, 'reason')}`, textAt(event, 'message')]
+  const change = eventChanges[reason]
+  if (reason !== 'Deployment ScalingReplicaSet') return change ? [{ ...fact, ...change }] : []
+  // Kubernetes 1.31 writes "to 3 from 2", and omits "from 0".
+  const after = (word: string): string => message.split(` ${word} `)[1]?.split(' ')[0] ?? '0'
+  const step = { set: after('set'), from: Number(after('from')), to: Number(after('to')) }
+  return [{ ...fact, type: 'updated', summary: '', step }]
+}

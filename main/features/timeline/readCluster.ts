@@ -1,0 +1,73 @@
+/** Reads what the cluster remembers about its changes, with one paged list for each kind. */
+import { formatNameList } from '#shared/admission/model/format.ts'
+import { getOrCreate, mapConcurrent } from '#shared/async/index.ts'
+import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
+import type { ClusterTimeline } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
+import type { Fact } from './facts.ts'
+import { foldFacts } from './fold.ts'
+import { readWrites } from './objects.ts'
+import { type Cluster, listPages, readSystemNamespace } from './requests.ts'
+
+interface Query {
+  readonly from: number
+  readonly namespace: string
+  readonly signal: AbortSignal
+}
+
+export type ClusterChanges = Pick<ClusterTimeline, 'changes' | 'incomplete'>
+
+const maxObjectsPerKind = 20_000
+const maxFacts = 5000
+/** Heartbeats, addresses and reports, which only controllers write. `v1` serves the same events. */
+const routineKindPattern =
+  /^((coordination|discovery|events|.*metrics)\.k8s\.io|wgpolicyk8s\.io|openreports\.io|reports\.kyverno\.io|status\.gatekeeper\.sh|aquasecurity\.github\.io)\/|\/(Endpoints|ComponentStatus|IPAddress|CSIStorageCapacity|UpdateRequest|Cilium(Identity|Endpoint.*|Node))$/
+/** Their replicas, images and messages are not in the metadata. */
+const fullKindPattern = /^(\/Event|apps\/(Deployment|ReplicaSet|ControllerRevision))$/
+
+export async function readCluster({ api, runJob }: Cluster, query: Query): Promise<ClusterChanges> {
+  const { resources, failures } = api.discovery.get()
+  // The Namespace list reports the same failure.
+  const system = await readSystemNamespace(api, query.signal).catch(() => null)
+  const ownLabel = 'metadata.labels["kubernetes.io/metadata.name"]'
+  const controlPlane = (system ? readWrites(system) : []).find(
+    ({ fields }) => fields.join() === ownLabel,
+  )?.manager
+  const namesByReason = new Map<string, string[]>()
+  const fail = (reason: string, name: string): void =>
+    void getOrCreate(namesByReason, reason, () => []).push(name)
+  const facts: Fact[] = []
+  const read = async (info: ResourceInfo): Promise<void> => {
+    const format = fullKindPattern.test(`${info.group}/${info.kind}`) ? 'objects' : 'metadata'
+    const parse = (body: Uint8Array) => runJob('readFacts', body, { info, from: query.from, controlPlane })
+    let count = 0
+    for await (const page of listPages(api, { ...query, info, format, parse })) {
+      if (facts.push(...page.items) > maxFacts) {
+        facts.sort((a, b) => b.time - a.time).length = maxFacts
+        namesByReason.set('There are too many. Select a namespace or a shorter time.', ['changes'])
+      }
+      count += page.count
+      if (count >= maxObjectsPerKind && page.continue !== '')
+        return fail(`The limit is ${maxObjectsPerKind} of a kind. Select a namespace.`, info.resource)
+    }
+  }
+  const listed = resources
+    .filter(info => info.preferred && info.verbs.includes('list') && (info.namespaced || !query.namespace))
+    .filter(({ group, kind }) => !routineKindPattern.test(`${group}/${kind}`))
+  await mapConcurrent(listed, 6, info =>
+    read(info).catch(error => {
+      if (!isAppError(error) || query.signal.aborted) throw error
+      const reason = error.body.status === 403 ? 'Listing them is forbidden.' : error.message
+      fail(isNotInSnapshot(error.body) ? 'The snapshot does not include them.' : reason, info.resource)
+    }),
+  )
+  for (const { groupVersion, error } of failures)
+    if (!routineKindPattern.test(groupVersion))
+      fail(error.message, `kinds of ${groupVersion || 'the cluster'}`)
+  const incomplete = [...namesByReason].map(
+    ([why, names]) => `Could not read all ${formatNameList(names.sort())}. ${why}`,
+  )
+  if (system !== null && !system.metadata.managedFields)
+    incomplete.push('Objects have no managedFields. Export snapshots with --show-managed-fields.')
+  return { changes: foldFacts(facts), incomplete }
+}

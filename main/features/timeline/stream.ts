@@ -1,0 +1,101 @@
+import type { LiveView } from '#main/cluster/live/index.ts'
+import { errorMessage } from '#shared/errors/index.ts'
+import type { ClusterTimeline, Contract, ParamsOf, TimelineChange, TimeSpan } from '#shared/ipc/index.ts'
+import { toRef } from '#shared/kube/index.ts'
+import type { RecordedChange } from './files.ts'
+import { keyOf } from './objects.ts'
+import { type ClusterChanges, readCluster } from './readCluster.ts'
+import type { Recorder } from './recorder.ts'
+import { type Cluster, toServerTime } from './requests.ts'
+
+interface Query extends Cluster, ParamsOf<Contract['timeline.changes']> {
+  readonly getRecorder: () => Recorder | undefined
+  readonly getSnapshotTime: (context: string) => number | null
+}
+
+const maxChanges = 2000
+/** Times in objects have no fractions of a second, so ties are common. */
+const typeOrder = { created: 0, updated: 1, deleted: 2 }
+
+/** Reads the cluster once, and again on each update. Recorded changes are added as they are found. */
+export function watchTimeline(view: LiveView, query: Query) {
+  const { api, namespace, objects, runJob } = query
+  const getEnd = (): number => query.until ?? query.getSnapshotTime(api.context) ?? toServerTime(query)
+  let controller = new AbortController()
+  let [from, readAt, isReading] = [getEnd() - query.durationMs, 0, true]
+  let cluster: ClusterChanges = { changes: [], incomplete: [] }
+  const read = async ({ signal }: AbortController): Promise<void> => {
+    from = Math.max(1, getEnd() - query.durationMs)
+    readAt = query.clock.now()
+    const result = await readCluster(query, { from, namespace, signal }).catch(errorMessage)
+    if (signal.aborted) return
+    cluster = typeof result === 'string' ? { changes: [], incomplete: [result] } : result
+    isReading = false
+    view.onChange()
+  }
+  const restart = (): void => {
+    controller.abort()
+    controller = new AbortController()
+    readAt = 0
+    isReading = true
+  }
+  const isSelected = ({ object, related = [] }: TimelineChange): boolean =>
+    (!namespace || object.namespace === namespace) &&
+    [object, ...related].some(item => objects?.includes(keyOf(item)) ?? true)
+  view.register({ close: restart })
+  return view.start(async (): Promise<ClusterTimeline> => {
+    if (readAt === 0 && api.discovery.get().readAt > 0) void read(controller)
+    const {
+      folder,
+      span,
+      isLoading: isComparing = false,
+      incomplete: failures = [],
+    } = query.getRecorder() ?? {}
+    const [isLoading, to] = [isReading || isComparing, getEnd()]
+    const incomplete = [
+      ...cluster.incomplete,
+      ...failures,
+      api.session.state.get().snapshotError?.message ?? [],
+    ].flat()
+    const onError = (error: unknown): undefined =>
+      void (failures.length || incomplete.push(errorMessage(error)))
+    const stored = folder ? await runJob('readRecorded', folder, from).catch(onError) : undefined
+    const recorded = (stored?.changes ?? []).map(change => toChange(query, change)).reverse()
+    const recordedWrites = new Set(recorded.map(identifyWrite))
+    const changes = [
+      ...recorded,
+      ...cluster.changes.filter(change => !recordedWrites.has(identifyWrite(change))),
+    ]
+      .filter(change => (change.earliest ?? change.time) <= to && isSelected(change))
+      .sort((a, b) => b.time - a.time || typeOrder[b.type] - typeOrder[a.type])
+    if (changes.splice(maxChanges).length > 0)
+      incomplete.push(`Only the newest ${maxChanges} changes are listed.`)
+    const gaps = findGaps([...(stored?.watched ?? []), { from: span?.from ?? to, to }], { from, to })
+    return { from, to, readAt, isLoading, changes, gaps, incomplete }
+  }, restart)
+}
+
+function toChange(
+  { api }: Cluster,
+  { group, kind, key, foundAt: _, ...change }: RecordedChange,
+): TimelineChange {
+  const [namespace = '', name = ''] = key.split('/')
+  const info = api.findKind(group, kind)
+  const ref = info && change.type !== 'deleted' ? toRef(info, namespace, name) : null
+  return { ...change, source: 'recording', object: { group, kind, namespace, name, ref } }
+}
+
+function identifyWrite({ object, time, type, manager }: TimelineChange): string {
+  return `${keyOf(object)} ${time} ${type === 'created' ? type : manager}`
+}
+
+/** The parts of `range` that no span covers, newest first. The last span must end with `range`. */
+function findGaps(watched: readonly TimeSpan[], range: TimeSpan): readonly TimeSpan[] {
+  const gaps: TimeSpan[] = []
+  let { from } = range
+  for (const span of watched.toSorted((a, b) => a.from - b.from)) {
+    if (Math.min(span.from, range.to) > from) gaps.unshift({ from, to: Math.min(span.from, range.to) })
+    from = Math.max(from, span.to)
+  }
+  return gaps
+}
