@@ -44,6 +44,7 @@ import { benchSearch } from './search.ts'
 import { benchSnapshot } from './snapshot.ts'
 import { benchStart } from './start.ts'
 import { benchSwitching } from './switching.ts'
+import { benchTimeline } from './timeline.ts'
 import { benchTrace } from './trace.ts'
 import { benchTraceBatch } from './traceBatch.ts'
 import { benchViolations } from './violations.ts'
@@ -69,6 +70,7 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   networkGrowth: benchNetworkGrowth,
   crdUpgrade: benchCrdUpgrade,
   drift: benchDrift,
+  timeline: benchTimeline,
   search: benchSearch,
   contexts: benchContexts,
   start: benchStart,

@@ -92,7 +92,7 @@ function readMetadata(item: kube.KubeObject, object: LinkedObject, options: Read
   const isDefaultAccount = kind === 'ServiceAccount' && (name === 'default' || namespace === 'kube-system')
   const isCreationListed = creation
     ? isListed(creation)
-    : !isOwned && (writes.length === 0 ? !isDefaultAccount : writes.some(isListed))
+    : !isOwned && kind !== 'Node' && (writes.length === 0 ? !isDefaultAccount : writes.some(isListed))
   if (isCreationListed || (kind === 'Node' && writes.some(({ manager }) => manager === 'kubelet')))
     add(createdAt(item), 'created', 'Created', { manager: creation?.manager ?? '', trigger: 'creation' })
   for (const { manager, time, ...write } of writes.filter(other => other !== creation && isListed(other))) {

@@ -9,7 +9,7 @@ import { ChangeDetail } from './ChangeDetail.tsx'
 
 const columns = [
   column('Age', 'date'),
-  ...['Kind', 'Name', 'Namespace', 'Field manager', 'Change'].map(name => column(name)),
+  ...['Kind', 'Name', 'Namespace', 'Field manager', 'Message'].map(name => column(name)),
 ]
 
 const idOf = ({ object, time, summary, versions }: TimelineChange): string =>
@@ -27,9 +27,10 @@ export function ChangeList(
   const change = changes.find(item => idOf(item) === activeKey)
   if (rows.length === 0) {
     const title = incomplete.length > 0 ? 'No changes in what could be read' : 'No changes found'
-    const gap = gaps.length > 0 && describeGap(gaps.reduce((sum, { from, to }) => sum + to - from, 0))
-    const note = gap || 'Deletions are recorded only for policies, webhooks, CRDs and RBAC.'
-    return <EmptyState title={title} detail={`${note} Select a longer time or change the filters.`} />
+    const gapMs = gaps.reduce((sum, { from, to }) => sum + to - from, 0)
+    const gap = gapMs > 0 ? `${describeGap(gapMs)}, so changes may be missing.` : ''
+    const note = 'Deletions are recorded only for policies, webhooks, CRDs and RBAC.'
+    return <EmptyState title={title} detail={`${gap} ${note} Try a longer time or other filters.`} />
   }
   const table = (
     <LocalTable
@@ -40,7 +41,9 @@ export function ChangeList(
     />
   )
   const detail = change ? <ChangeDetail key={activeKey} context={context} change={change} /> : null
-  return <SplitPane direction="rows" label="Resize details pane" first={table} second={detail} />
+  return (
+    <SplitPane direction="rows" label="Resize details" initialPercent={45} first={table} second={detail} />
+  )
 }
 
 function toRow(change: TimelineChange, index: number): LocalRow {
@@ -53,14 +56,10 @@ function toRow(change: TimelineChange, index: number): LocalRow {
 }
 
 function toGapRow({ from, to }: TimeSpan): LocalRow {
-  return {
-    key: String(from),
-    namespace: '',
-    name: '',
-    cells: [to, 'Gap', '', '', '', describeGap(to - from)],
-  }
+  const cells = [to, 'Gap', '', '', '', 'Changes may be missing']
+  return { key: String(from), namespace: '', name: describeGap(to - from), cells }
 }
 
 function describeGap(durationMs: number): string {
-  return `Not watching for ${formatDuration(durationMs)}, so changes may be missing.`
+  return `Not watching for ${formatDuration(durationMs)}`
 }

@@ -49,7 +49,7 @@ export function TimelineView(props: ContextProps & Readonly<Record<'since' | 'pr
         <Button isPending={value?.isLoading === true} onPress={() => setRefreshCount(refreshCount + 1)}>
           Refresh
         </Button>
-        <span className="hint-text">{value?.isLoading === false && <TimeAgo since={value.readAt} />}</span>
+        <span className="hint-text">Read {value?.readAt ? <TimeAgo since={value.readAt} /> : '…'}</span>
         {problem && <Button onPress={() => show('', '')}>Show all changes</Button>}
       </div>
       <div className={styles.notes}>

@@ -325,7 +325,7 @@ test('the timeline shows the diff of a recorded change until the recording is de
   await expect(page.getByRole('complementary', { name: 'Change details' })).toContainText('- pods')
   await expectAccessible(page)
 
-  await goTo(page, '/settings/storage')
+  await page.evaluate(() => location.assign('#/settings/storage'))
   const checkbox = page.getByRole('checkbox', { name: /^Record changes/ })
   await checkbox.press('Space')
   await expect(checkbox).not.toBeChecked()

@@ -19,7 +19,7 @@ test('shows what changed and which tool changed it', async ({ page, open }) => {
   })
 
   await test.step('a problem links to the changes to its objects before it began', async () => {
-    await goTo(page, '/c/sample/overview')
+    await goTo(page, 'overview')
     const problem = page.getByRole('listitem').filter({ hasText: 'Pod changes are blocked' })
     await problem.getByRole('link', { name: 'Changes' }).click()
     await expect(rows(page).filter({ hasText: 'Deployment' })).toHaveText([/image-verifier:0\.4\.0-rc1/])
