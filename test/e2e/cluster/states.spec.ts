@@ -4,7 +4,7 @@ import { startGateway } from '../../support/gateways.ts'
 import { findTool } from '../../support/tools.ts'
 import { gadget, gadgetCrd, gadgetGroup, toManifest } from '../../support/upgradeObjects.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo, openPods, runCommand, sidebar } from '../navigation.ts'
+import { goTo, openPods, openSection, runCommand, sidebar } from '../navigation.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
