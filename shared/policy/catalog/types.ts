@@ -129,8 +129,6 @@ export interface CatalogPolicy {
   readonly aliases?: readonly string[]
   /** The IDs of the webhooks that run the policy. */
   readonly webhooks?: readonly string[]
-  /** Hashes for comparing an engine's policy between clusters. A hash is empty if objects could not be read. */
-  readonly digests?: Readonly<Record<'spec' | 'constraints' | 'exceptions', string>>
   /** The Gatehouse tools that can evaluate this policy. */
   readonly supportedTools: readonly ('audit' | 'playground')[]
 }

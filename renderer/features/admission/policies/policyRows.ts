@@ -99,8 +99,8 @@ function formatNamespaces(
   )
   if (bindings.length === 0) return policy.fallbackOutcome?.state === 'unknown' ? 'Unknown' : '–'
   if (policy.resourceRules.length === 0) return 'Unknown'
-  // Only Kyverno and Gatekeeper policies have `digests`. The engine's namespace exclusions may be unreadable.
-  if (policy.digests && bindings.some(({ outcomeOverride }) => outcomeOverride?.state === 'unknown'))
+  // Only Kyverno and Gatekeeper policies have `webhooks`. The engine's namespace exclusions may be unreadable.
+  if (policy.webhooks && bindings.some(({ outcomeOverride }) => outcomeOverride?.state === 'unknown'))
     return 'Unknown'
   if (bindings.some(({ namespaces }) => namespaces?.length === 0)) return 'All'
   const lists = bindings.map(resolveNamespaces)

@@ -177,16 +177,3 @@ it('links an expression to its rule', () => {
     row?.ref && enginePolicyParams({ kind: row.kind, ref: row.ref }, null, 'spec.validations[0].expression')
   expect(params).toEqual({ policy: row?.id, rule: row?.rules[0]?.path })
 })
-
-it('leaves the exceptions digest empty for a partial snapshot', () => {
-  expect(buildRows([validatingPolicy()])[0]?.digests?.exceptions).toBe('none')
-  expect(buildRows([validatingPolicy()], {}, true)[0]?.digests?.exceptions).toBe('')
-})
-
-it('changes only the digest of the part that differs', () => {
-  const [first, second] = [constraint(), constraint('warn')].map(
-    manifest => buildRows([template(), manifest])[0]?.digests,
-  )
-  expect(first?.spec).toBe(second?.spec)
-  expect(first?.constraints).not.toBe(second?.constraints)
-})

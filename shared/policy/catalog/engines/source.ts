@@ -8,7 +8,6 @@ import type {
 } from '#shared/admission/engines/model.ts'
 import { memoizeByObject } from '#shared/admission/engines/outcomes.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
-import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { at, listAt, type SourceLoadState, textAt, timeAt } from '#shared/kube/index.ts'
 import { createField } from '../match.ts'
@@ -60,9 +59,6 @@ function toCatalogPolicy(
 ): CatalogPolicy {
   const { kind, ref, checks, exceptions, bindings: constraints } = policy
   const isComplete = constraints === null || hasAllConstraints(policy, cluster)
-  const hasAllExceptions =
-    !cluster.state.gaps.some(gap => gap.kind === 'PolicyException') &&
-    (!cluster.isPartial || cluster.servedApis.resources.some(info => info.kind === 'PolicyException'))
   const resourceRules = checks.flatMap(check => check.resources)
   const webhooks = checks.flatMap(check => cluster.findWebhooks(policy, check) ?? [])
   return {
@@ -107,11 +103,6 @@ function toCatalogPolicy(
         .join(' '),
     })),
     webhooks: [...new Set(webhooks.map(({ id }) => id))],
-    digests: {
-      spec: computeDigest(policy).digest,
-      constraints: isComplete ? combineDigests(constraints ?? []) : '',
-      exceptions: hasAllExceptions ? combineDigests(exceptions) : '',
-    },
     changedAt: Math.max(...[policy, ...(constraints ?? []), ...exceptions].map(getLastChangeTime)),
     supportedTools: ['audit'],
   }
@@ -124,21 +115,6 @@ function getLastChangeTime({ object }: EngineResource): number {
   )
   return Math.max(0, ...writes.map(item => timeAt(item, 'time')))
 }
-
-/** FNV-1a of the name and the spec. */
-const computeDigest = memoizeByObject(({ ref, object }: EngineResource) => {
-  const text = toGoJson([ref.namespace, ref.name, object.spec ?? null])
-  let hash = 0x811c9dc5
-  for (let index = 0; index < text.length; index++)
-    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193)
-  return { digest: (hash >>> 0).toString(36) }
-})
-
-const combineDigests = (resources: readonly EngineResource[]): string =>
-  resources
-    .map(item => computeDigest(item).digest)
-    .sort()
-    .join() || 'none'
 
 const roleTitles: Readonly<Record<EngineExpression['role'], string>> = {
   condition: 'Match condition',
