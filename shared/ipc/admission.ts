@@ -112,6 +112,8 @@ const auditRequest = z.strictObject({
   draft: z.string().max(maxManifestLength).optional(),
   /** If absent or empty, audits all namespaces and cluster-scoped objects. */
   namespaces: z.array(z.string().max(253)).max(2000).optional(),
+  /** Keeps the results out of the views that show the context's latest audit. */
+  isPrivate: z.literal(true).optional(),
 })
 
 export type AuditRequest = z.infer<typeof auditRequest>

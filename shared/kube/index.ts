@@ -27,7 +27,7 @@ export { guessResourceName, pluralOf } from './plural.ts'
 export { formatPointer, parsePointer } from './pointer.ts'
 export { quantityToNumber } from './quantity.ts'
 export { isAllReady } from './readiness.ts'
-export { type ContextId, type ObjectRef, refKey, type Target, toRef, toResource } from './ref.ts'
+export { type ContextId, type ObjectRef, refKey, type Target, toObjectKey, toRef, toResource } from './ref.ts'
 export {
   apiVersionOf,
   type GroupVersion,

@@ -16,6 +16,11 @@ export function refKey(ref: ObjectRef): string {
   return `${resourceKey(ref.resource)}|${ref.namespace}|${ref.name}`
 }
 
+/** Like `refKey`, but the same in every API version. */
+export function toObjectKey(ref: ObjectRef): string {
+  return refKey({ ...ref, resource: { ...ref.resource, version: '' } })
+}
+
 /** Drops the discovery fields of a `ResourceInfo`. */
 export function toResource({ group, version, resource }: Resource): Resource {
   return { group, version, resource }

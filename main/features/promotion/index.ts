@@ -2,6 +2,7 @@
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { waitForSettled } from '#main/cluster/live/index.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { conversionClientPath, toPortableManifest } from '#main/features/writes/text/portable.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
@@ -15,16 +16,15 @@ import {
   type KubeObject,
   type ObjectRef,
   textAt,
+  toObjectKey,
 } from '#shared/kube/index.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import {
   describeUnreadParts,
   findPolicy,
-  formatRef,
   getContextConfigMaps,
   getPolicyParts,
   type PolicyPart,
-  toObjectKey,
 } from './policyObjects.ts'
 
 interface PromotionDependencies {
@@ -100,6 +100,7 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
   const results = await mapConcurrent([...parts.values()], concurrency, part => readPart(part, source))
   const existing = findPolicy(targetCatalog, policy.ref)
   const extras = (existing ? getPolicyParts(existing) : []).filter(part => !parts.has(toObjectKey(part.ref)))
+  const extraNames = extras.map(part => formatObjectName(part.role, part.ref))
   const unresolved = policy.bindings.filter(({ parameter }) => parameter?.state === 'missing')
   return {
     objects: [object, ...results.filter(result => typeof result !== 'string')],
@@ -108,22 +109,19 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
       ...unresolved.map(({ name }) => `Binding ${name} already lacks a parameter in ${source.label}.`),
       ...results.filter(result => typeof result === 'string'),
       ...(existing ? describeUnreadParts(targetCatalog, existing, target.label) : []),
-      ...extras.map(
-        ({ role, ref }) =>
-          `${target.label} also has the ${role} ${formatRef(ref)}. Applying this draft does not delete it.`,
-      ),
+      ...extraNames.map(name => `${target.label} also has the ${name}. This draft does not delete it.`),
     ],
   }
 }
 
 /** Returns the object, or a note that says why it is left out. Never requests a Secret. */
 async function readPart({ role, ref }: PolicyPart, source: Cluster): Promise<KubeObject | string> {
-  const name = formatRef(ref)
+  const name = formatObjectName(role, ref)
   if (ref.resource.group === '' && ref.resource.resource === 'secrets')
-    return `The Secret ${name} is left out, because Secrets are never copied. The review uses the target’s own Secret, if it has one.`
-  if (name.includes('{{')) return `The ${role} ${name} is left out, because its name depends on the request.`
+    return `The ${formatObjectName('Secret', ref)} is left out, because Secrets are never copied. The review uses the target’s own Secret, if it has one.`
+  if (name.includes('{{')) return `The ${name} is left out, because its name depends on the request.`
   const result = await tryGet(ref, source)
-  return isAppError(result) ? `The ${role} ${name} is left out. ${result.message}` : result
+  return isAppError(result) ? `The ${name} is left out. ${result.message}` : result
 }
 
 async function findMissingKinds(objects: Copy['objects'], { api, label }: Cluster): Promise<string[]> {

@@ -4,19 +4,10 @@ import {
   type KubeObject,
   listOf,
   type ObjectRef,
-  type SourceLoadState,
   textAt,
+  toObjectKey,
 } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
-
-/** Ignores the API version, which can differ between clusters. */
-export function toObjectKey({ resource, namespace, name }: ObjectRef): string {
-  return [resource.group, resource.resource, namespace, name].join('/')
-}
-
-export function formatRef({ namespace, name }: ObjectRef): string {
-  return namespace === '' ? name : `${namespace}/${name}`
-}
 
 /** Finds a policy by its own reference, or by that of a binding or constraint. */
 export function findPolicy({ policies }: PolicyCatalog, object: ObjectRef): CatalogPolicy | undefined {
@@ -54,23 +45,20 @@ export function getContextConfigMaps(policy: KubeObject): readonly PolicyPart[] 
   return listOf(at(policy, 'spec', 'rules'))
     .flatMap(getEntries)
     .flatMap(entry => {
-      const name = textAt(entry, 'configMap', 'name')
-      const namespace = textAt(entry, 'configMap', 'namespace') || 'default'
-      return name === '' ? [] : [{ role: 'parameter', ref: { resource, namespace, name } }]
+      const [name, namespace] = [textAt(entry, 'configMap', 'name'), textAt(entry, 'configMap', 'namespace')]
+      return name ? { role: 'parameter', ref: { resource, namespace: namespace || 'default', name } } : []
     })
 }
 
 /** Says why `getPolicyParts` may be incomplete in the cluster with this label. */
 export function describeUnreadParts(catalog: PolicyCatalog, policy: CatalogPolicy, label: string): string[] {
-  const hidesExceptions = ({ kind, state }: SourceLoadState): boolean =>
-    (kind === 'PolicyException' || kind.endsWith('kyverno.io')) && ['unreadable', 'loading'].includes(state)
+  const unread = catalog.sources.filter(({ state }) => state === 'unreadable' || state === 'loading')
+  const hidesExceptions = unread.some(({ kind }) => kind === 'PolicyException' || kind.endsWith('kyverno.io'))
   return [
     catalog.isPartial && `The snapshot ${label} may lack some bindings, exceptions or parameters.`,
     policy.fallbackOutcome?.state === 'unknown' &&
       `Could not list the policy’s bindings or constraints in ${label}.`,
-    policy.engine === 'Kyverno' &&
-      catalog.sources.some(hidesExceptions) &&
-      `Could not list the PolicyExceptions in ${label}.`,
+    policy.engine === 'Kyverno' && hidesExceptions && `Could not list the PolicyExceptions in ${label}.`,
     ...policy.bindings.map(
       ({ name, parameter }) =>
         parameter?.state === 'unknown' &&

@@ -81,7 +81,8 @@ function describeCoverage(policy: CatalogPolicy, { namespaces }: PolicyCatalog):
 }
 
 async function readViolations(read: Read, context: ContextId): Promise<Section> {
-  const audit = await read('admission.audit', { context }, ({ state }) => !runningStates.includes(state))
+  const request = { context, isPrivate: true } as const
+  const audit = await read('admission.audit', request, ({ state }) => !runningStates.includes(state))
   const params = { context, run: audit.runId, query: { start: 0, count: maxRows } }
   const view = await read('violations.view', params, ({ isLoading }) => !isLoading)
   const { denied = 0, warned = 0, audited = 0, reported = 0, unknown = 0, error = 0 } = view.byEffect

@@ -95,19 +95,16 @@ function describeCell(state: CellState, label: string, isComparing: boolean, req
   return state === 'neither' ? `Neither subject can ${request}.` : `${label} can ${request}.`
 }
 
-function toTable(
-  { result, other, labels, gaps }: PermissionMatrixProps,
-  { rows, verbs }: ReturnType<typeof buildPermissionGrid>,
-): TextTable {
-  const toRow = (row: PermissionRow): readonly string[] => [
-    row.title,
-    row.detail ?? '',
-    ...verbs.map(verb => labels[getCellState(result, other, row, verb)] ?? ''),
-  ]
+type Grid = ReturnType<typeof buildPermissionGrid>
+
+function toTable({ result, other, labels, gaps }: PermissionMatrixProps, { rows, verbs }: Grid): TextTable {
+  const getLabels = (row: PermissionRow): readonly string[] =>
+    verbs.map(verb => labels[getCellState(result, other, row, verb)] ?? '')
+  const body = rows.map(row => [row.title, row.detail ?? '', ...getLabels(row)])
   const notes = [result, other].flatMap(item =>
     item?.isComplete === false ? item.note || 'Some permissions could not be read.' : [],
   )
-  return { rows: [['Resource', 'Scope', ...verbs], ...rows.map(toRow)], gaps: [...gaps, ...notes] }
+  return { rows: [['Resource', 'Scope', ...verbs], ...body], gaps: [...gaps, ...notes] }
 }
 
 function PermissionMatrix(props: PermissionMatrixProps): ReactNode {

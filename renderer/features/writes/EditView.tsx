@@ -70,8 +70,9 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const [isSaving, setIsSaving] = useState(false)
   const recreate = useRecreate(plan, () => review('create'))
   const isSending = draft?.isSending === true
+  const closeReview = (): void => setReviewPlan(null)
   const saveInstead = (): void => {
-    setReviewPlan(null)
+    closeReview()
     setIsSaving(true)
   }
   const updateStatus = (): void => void planner.planStatus().then(setReviewPlan, announceError)
@@ -134,12 +135,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
       />
       <EditFooter {...editorProps} onReview={review} isSaving={isSaving} onSavingChange={setIsSaving} />
       {reviewPlan !== null && (
-        <PlanReview
-          plan={reviewPlan}
-          onSent={planner.clearPlan}
-          onSave={saveInstead}
-          onClose={() => setReviewPlan(null)}
-        />
+        <PlanReview plan={reviewPlan} onSent={planner.clearPlan} onSave={saveInstead} onClose={closeReview} />
       )}
     </div>
   )

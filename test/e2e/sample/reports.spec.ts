@@ -70,7 +70,7 @@ test('tries a policy in another cluster, saves its YAML and applies it', async (
   ).toContainText('Deny')
 })
 
-test('saves coverage, findings and access as CSV', async ({ page, open }) => {
+test('saves a report, and coverage, findings and access as CSV', async ({ page, open }) => {
   await open()
   const saveCsv = async (): Promise<string> => {
     await page.getByRole('button', { name: 'Save', exact: true }).click()
@@ -95,4 +95,9 @@ test('saves coverage, findings and access as CSV', async ({ page, open }) => {
   await page.getByRole('tab', { name: 'Risks' }).click()
   await expect(page.getByRole('list', { name: 'Cluster administrators' })).toBeVisible()
   expect(await saveCsv()).toContain('Group platform-admins,Cluster administrator,No')
+  await page.evaluate(() => location.assign('#/'))
+  await page.getByRole('button', { name: 'Report', exact: true }).first().click()
+  await page.getByRole('menuitem', { name: 'HTML page…' }).click()
+  await expect(page.getByRole('dialog', { name: 'Save incomplete report' })).toBeVisible()
+  expect(await saveFile(page)).toMatch(/^<!doctype html>.*<h3>Violations: \d+ \(incomplete\)<\/h3>/s)
 })

@@ -27,10 +27,10 @@ export class OpenAudits {
     return [...this.#requests.keys()].find(audit => audit.runId === runId)
   }
 
-  /** Returns the context's most recent audit, ignoring audits of draft policies. */
+  /** Returns the context's most recent audit, ignoring private audits and those of draft policies. */
   latest(context: ContextId): AuditSession | undefined {
     return [...this.#requests].findLast(
-      ([, request]) => request.context === context && request.draft === undefined,
+      ([, request]) => request.context === context && request.draft === undefined && !request.isPrivate,
     )?.[0]
   }
 }

@@ -136,12 +136,7 @@ async function buildPlanInput(
     getConsequences: getManifestConsequences,
     previewPods: true,
     consequences: [
-      ...(draftMetadata?.notes ?? []).map(text => ({
-        severity: 'warning' as const,
-        text,
-        refs: [],
-        total: 0,
-      })),
+      ...(draftMetadata?.notes ?? []).map(toWarning),
       // Skip the rename check on a partial retry, which may exclude the opened object.
       ...(items.length === parsed.objects.length ? getRenameWarnings(draftMetadata, items) : []),
     ],
@@ -159,8 +154,10 @@ function getRenameWarnings(
   if (openedRef === null || items.some(({ ref }) => ref === null || refKey(ref) === refKey(openedRef)))
     return []
   const text = `Kubernetes objects cannot be renamed. This manifest describes a different object, so ${draftMetadata?.title} will not change.`
-  return [{ severity: 'warning', text, refs: [], total: 0 }]
+  return [toWarning(text)]
 }
+
+const toWarning = (text: string): Consequence => ({ severity: 'warning', text, refs: [], total: 0 })
 
 const titleFormatters = {
   apply: (subject: string, context: string): string => `Apply ${subject} to ${context}`,

@@ -218,12 +218,7 @@ function NoFindings({ context, result, hasCrdGaps, saveMenu }: Omit<FindingsTabP
     <EmptyState
       tone={hasCrdGaps ? 'unknown' : 'good'}
       title="No findings"
-      actions={
-        <>
-          <ReadSecretsButton context={context} result={result} />
-          {saveMenu}
-        </>
-      }
+      actions={<ReadSecretsButton context={context} result={result} />}
       detail={
         <>
           Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates

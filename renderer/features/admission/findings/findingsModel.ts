@@ -2,7 +2,7 @@ import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Finding, FindingSeverity } from '#shared/admission/findings/types.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
-import { type ObjectRef, refKey } from '#shared/kube/index.ts'
+import { toObjectKey } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface FindingFilter {
@@ -43,7 +43,8 @@ export function filterFindings(
   const engineKeys = engine === '' ? null : getEngineObjectKeys(view, engine)
   return view.findings.filter(finding => {
     if (severity !== null && finding.severity !== severity) return false
-    if (engineKeys !== null && !finding.objects.some(({ ref }) => engineKeys.has(keyOf(ref)))) return false
+    if (engineKeys !== null && !finding.objects.some(({ ref }) => engineKeys.has(toObjectKey(ref))))
+      return false
     if (terms.length === 0) return true
     const haystack = toSearchText(finding)
     return terms.every(term => haystack.includes(term))
@@ -55,14 +56,9 @@ function toSearchText({ id, title, objects, evidence }: Finding): string {
   return [id, title, ...objectTerms, ...evidence].join('\n').toLowerCase()
 }
 
-/** Omits the version, because one object can be served in several versions. */
-function keyOf({ resource, namespace, name }: ObjectRef): string {
-  return refKey({ resource: { ...resource, version: '' }, namespace, name })
-}
-
 function getEngineObjectKeys({ engines }: FindingsView, id: string): ReadonlySet<string> {
   const objects = engines.find(engine => engine.id === id)?.objects ?? []
-  return new Set(objects.map(({ ref }) => keyOf(ref)))
+  return new Set(objects.map(({ ref }) => toObjectKey(ref)))
 }
 
 export function countBySeverity(findings: readonly Finding[]): Readonly<Record<FindingSeverity, number>> {
