@@ -13,17 +13,11 @@ export function addReport(program: Command): void {
     .action(printReport)
 }
 
-async function printReport(
-  options: SourcesOptions & { readonly output: 'markdown' | 'html' },
-): Promise<void> {
+async function printReport(options: SourcesOptions & { output: 'markdown' | 'html' }): Promise<void> {
   const { file } = await withSources(options, ({ engine, entries, signal }) => {
     const params = { contexts: entries.map(({ id }) => id), format: options.output }
-    return waitForSettled(
-      notify => engine.handlers['report.build'](params, notify),
-      state => 'file' in state,
-      signal,
-      Infinity,
-    )
+    const open = (notify: () => void) => engine.handlers['report.build'](params, notify)
+    return waitForSettled(open, state => 'file' in state, signal, Infinity)
   })
   process.stdout.write(file?.text ?? '')
   for (const message of file?.incomplete ?? []) console.error(`incomplete: ${oneLine(message)}`)

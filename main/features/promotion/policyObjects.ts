@@ -1,12 +1,4 @@
-import {
-  at,
-  fieldsOf,
-  type KubeObject,
-  listOf,
-  type ObjectRef,
-  textAt,
-  toObjectKey,
-} from '#shared/kube/index.ts'
+import { at, fieldsOf, listOf, type ObjectRef, textAt, toObjectKey } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 
 /** Finds a policy by its own reference, or by that of a binding or constraint. */
@@ -34,7 +26,7 @@ export function getPolicyParts({ bindings, related = [] }: CatalogPolicy): reado
 }
 
 /** The ConfigMaps that the `context` entries of a Kyverno policy read. A name can contain variables. */
-export function getContextConfigMaps(policy: KubeObject): readonly PolicyPart[] {
+export function getContextConfigMaps(policy: unknown): readonly PolicyPart[] {
   const resource = { group: '', version: 'v1', resource: 'configmaps' }
   const getEntries = (rule: unknown): readonly unknown[] => [
     ...listOf(at(rule, 'context')),
