@@ -80,7 +80,7 @@ export function DriftView({ params, onOpen }: DriftViewProps): ReactNode {
           selected={others}
           onChange={ids => update({ reference, group: '', contexts: ids.length > 0 ? ids : [reference] })}
         />
-        {canCompare && <DriftExport contexts={compared} />}
+        {canCompare && <DriftExport contexts={chosen.slice(0, maxContexts)} />}
       </div>
       {closed.length > 0 && (
         <Banner tone="unknown" actions={<Button onPress={() => onOpen(closed)}>Open and compare</Button>}>
