@@ -1,8 +1,9 @@
+import { findContextConfigMaps } from '#shared/admission/engines/kyverno/context.ts'
 import { buildParamQuery } from '#shared/admission/model/params.ts'
 import { readBinding, readPolicy } from '#shared/admission/model/policies.ts'
 import { formatSelectorQuery } from '#shared/admission/model/selectors.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { at, type Fields, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { at, type Fields, type KubeObject, listAt, parseApiVersion } from '#shared/kube/index.ts'
 import { normalizeParameter } from './normalize.ts'
 import type { Part } from './part.ts'
 import type { DriftQuery, DriftReader } from './reader.ts'
@@ -36,25 +37,14 @@ export function findParameterQueries(
 }
 
 /** The parameters of Kyverno's CEL rules, and the ConfigMaps that its rules load by a fixed name. */
-export function findKyvernoQueries(reader: DriftReader, { spec }: KubeObject): readonly ParameterQuery[] {
-  return listAt(spec, 'rules').flatMap(rule => [
-    ...findParameterQueries(reader, at(rule, 'validate', 'cel'), at(rule, 'validate', 'cel')),
-    ...listAt(rule, 'context').flatMap(entry => {
-      const [namespace, name] = [
-        textAt(entry, 'configMap', 'namespace') || 'default',
-        textAt(entry, 'configMap', 'name'),
-      ]
-      if (name === '' || name.includes('{{')) return []
-      const isPerNamespace = namespace.includes('{{')
-      return {
-        group: '',
-        kind: 'ConfigMap',
-        namespace: isPerNamespace ? '' : namespace,
-        name,
-        isPerNamespace,
-      }
-    }),
-  ])
+export function findKyvernoQueries(reader: DriftReader, policy: KubeObject): readonly ParameterQuery[] {
+  const celRules = listAt(policy, 'spec', 'rules').map(rule => at(rule, 'validate', 'cel'))
+  const configMaps = findContextConfigMaps(policy).flatMap(({ namespace, name }) => {
+    const isPerNamespace = namespace.includes('{{')
+    const query = { group: '', kind: 'ConfigMap', namespace: isPerNamespace ? '' : namespace, name }
+    return name.includes('{{') ? [] : { ...query, isPerNamespace }
+  })
+  return [...celRules.flatMap(cel => findParameterQueries(reader, cel, cel)), ...configMaps]
 }
 
 /** One function for each set of used fields, because parts are cached by function. */

@@ -4,6 +4,7 @@ import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { conversionClientPath, toPortableManifest } from '#main/features/writes/text/portable.ts'
+import { findContextConfigMaps } from '#shared/admission/engines/kyverno/context.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { type AppError, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
@@ -19,13 +20,7 @@ import {
   toObjectKey,
 } from '#shared/kube/index.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import {
-  describeUnreadParts,
-  findPolicy,
-  getContextConfigMaps,
-  getPolicyParts,
-  type PolicyPart,
-} from './policyObjects.ts'
+import { describeUnreadParts, findPolicy, getPolicyParts, type PolicyPart } from './policyObjects.ts'
 
 interface PromotionDependencies {
   readonly contexts: OpenContexts
@@ -95,7 +90,8 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
   const message = `Could not find the policy ${ref.name} in ${source.label}. Check that you can list it.`
   if (!policy?.ref) throw appError('gone', message)
   const object = await source.api.get(policy.ref, source.signal)
-  const allParts = [...getPolicyParts(policy), ...getContextConfigMaps(object)]
+  const configMaps = findContextConfigMaps(object).map(ref => ({ role: 'parameter', ref }))
+  const allParts = [...getPolicyParts(policy), ...configMaps]
   const parts = new Map(allParts.map(part => [toObjectKey(part.ref), part]))
   const results = await mapConcurrent([...parts.values()], concurrency, part => readPart(part, source))
   const existing = findPolicy(targetCatalog, policy.ref)

@@ -1,4 +1,4 @@
-import { at, fieldsOf, listOf, type ObjectRef, textAt, toObjectKey } from '#shared/kube/index.ts'
+import { type ObjectRef, toObjectKey } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 
 /** Finds a policy by its own reference, or by that of a binding or constraint. */
@@ -23,23 +23,6 @@ export function getPolicyParts({ bindings, related = [] }: CatalogPolicy): reado
     ]),
     ...related.filter(({ role }) => role === 'Exception').map(({ ref }) => ({ role: 'exception', ref })),
   ]
-}
-
-/** The ConfigMaps that the `context` entries of a Kyverno policy read. A name can contain variables. */
-export function getContextConfigMaps(policy: unknown): readonly PolicyPart[] {
-  const resource = { group: '', version: 'v1', resource: 'configmaps' }
-  const getEntries = (rule: unknown): readonly unknown[] => [
-    ...listOf(at(rule, 'context')),
-    ...[rule, ...Object.values(fieldsOf(rule))]
-      .flatMap(item => listOf(at(item, 'foreach')))
-      .flatMap(getEntries),
-  ]
-  return listOf(at(policy, 'spec', 'rules'))
-    .flatMap(getEntries)
-    .flatMap(entry => {
-      const [name, namespace] = [textAt(entry, 'configMap', 'name'), textAt(entry, 'configMap', 'namespace')]
-      return name ? { role: 'parameter', ref: { resource, namespace: namespace || 'default', name } } : []
-    })
 }
 
 /** Says why `getPolicyParts` may be incomplete in the cluster with this label. */
