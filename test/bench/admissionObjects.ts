@@ -1,4 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
+import { minimalCrd } from '../support/minimalCrd.ts'
 import { TestCa } from '../support/session/certificates.ts'
 import type { SeedObject } from './objects.ts'
 
@@ -61,4 +62,17 @@ export function admissionObjects(): readonly SeedObject[] {
     ]
   })
   return [...configurations, ...policies.flat()]
+}
+
+export function largeCrds(count: number): readonly SeedObject[] {
+  const fields = Array.from({ length: 200 }, (_, index) => `field${index}`)
+  return Array.from({ length: count }, (_, index) => {
+    const text = JSON.stringify(minimalCrd(`group${index}.example.com`, fields, ['v1']))
+    return {
+      resource: { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' },
+      object: JSON.parse(
+        text.replaceAll('"string"', `"string","description":"${'A line of text. '.repeat(12)}"`),
+      ),
+    }
+  })
 }

@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util'
 import { parse } from 'yaml'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { admissionObjects } from './admissionObjects.ts'
+import { admissionObjects, largeCrds } from './admissionObjects.ts'
 import { applicationObjects } from './applications.ts'
 import { startBench } from './changingCluster.ts'
 import { createDiscoveryGroups, ownedObjects, ownedPodRef, podMetrics } from './objects.ts'
@@ -30,6 +30,8 @@ const { values } = parseArgs({
     metrics: { type: 'string', default: '0' },
     /** The number of extra kinds in discovery. */
     kinds: { type: 'string', default: '0' },
+    /** The number of CRDs to add, of about 50 KB each. */
+    crds: { type: 'string', default: '0' },
     /** The path of a CRD manifest to serve. */
     definition: { type: 'string', default: '' },
   },
@@ -46,6 +48,7 @@ const bench = await startBench({
       ...applicationObjects(Number(values.applications)),
     ]
     if (values.admission === '1') seedObjects.push(...admissionObjects())
+    seedObjects.push(...largeCrds(Number(values.crds)))
     for (const { resource, object } of seedObjects) store.load(resource, object)
     const podsWithMetrics = values.metrics === '1' ? store.collection(podResource).list() : []
     for (const { resource, object } of podMetrics(podsWithMetrics)) store.load(resource, object)

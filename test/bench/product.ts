@@ -73,6 +73,8 @@ export interface FakeClusterOptions {
   readonly metrics?: 0 | 1
   /** The number of extra kinds in discovery. */
   readonly kinds?: number
+  /** The number of CRDs to add, of about 50 KB each. */
+  readonly crds?: number
   /** The path of a CRD manifest to serve. */
   readonly definition?: string
 }

@@ -3,30 +3,16 @@ import { globSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { connectClient } from '../client/index.ts'
-import { minimalCrd } from '../support/minimalCrd.ts'
 import { pause } from './browser.ts'
 import { report } from './figures.ts'
 import { readCpuSeconds } from './process.ts'
 import { startFakeCluster, startMeasuredApp, withFolder } from './product.ts'
 
-const fields = Array.from({ length: 200 }, (_, index) => `field${index}`)
-const idleMs = 30_000
+const idleMs = 20_000
 
 export async function benchTimeline(): Promise<void> {
-  const cluster = await startFakeCluster(10_000, 0, { admission: 1 })
+  const cluster = await startFakeCluster(10_000, 0, { admission: 1, crds: 200 })
   try {
-    for (let index = 0; index < 200; index++) {
-      const crd = JSON.stringify(minimalCrd(`group${index}.example.com`, fields, ['v1']))
-      const response = await fetch(
-        `${cluster.server}/apis/apiextensions.k8s.io/v1/customresourcedefinitions`,
-        {
-          method: 'POST',
-          headers: { 'content-type': 'application/json' },
-          body: crd.replaceAll('"string"', `"string","description":"${'A line of text. '.repeat(12)}"`),
-        },
-      )
-      if (!response.ok) throw new Error(await response.text())
-    }
     for (const count of [2, 20])
       await withFolder(async folder => {
         const contexts = Array.from({ length: count }, (_, index) => ({
@@ -77,7 +63,8 @@ async function measure(kubeconfig: string, count: number): Promise<void> {
       stream.close()
       if (incomplete.length > 0) throw new Error(incomplete.join('\n'))
     })
-    await pause(5000)
+    // The worker stops after 30 idle seconds.
+    await pause(35_000)
     const cpuBefore = (await readCpuSeconds(app.pid)) ?? Number.NaN
     await pause(idleMs)
     const cpuSeconds = ((await readCpuSeconds(app.pid)) ?? Number.NaN) - cpuBefore
@@ -90,7 +77,7 @@ async function measure(kubeconfig: string, count: number): Promise<void> {
 
 /** The number of recordings that have the last CRD and policy. */
 async function countIndexes(dataFolder: string): Promise<number> {
-  const files = globSync(join(dataFolder, 'timeline/*/index.json'))
+  const files = globSync(join(dataFolder, '**/timeline/*/index.json'))
   const texts = await Promise.all(files.map(file => readFile(file, 'utf8')))
   return texts.filter(text => text.includes('group199.example.com') && text.includes('policy-299')).length
 }

@@ -320,7 +320,9 @@ it('reconnects many contexts after the process is suspended, with a bounded numb
     .toEqual([])
   const requests = sumRequests((await proxy.stats()).requests) - requestsBefore
   // Each view needs a watch and a resourceVersion check, and each session a few requests. Allow for a retry.
-  const maxRequests = (openViews.length + 4 * extraContextCount) * 4
+  // The timeline watches 11 kinds in each context, including the one that was already open.
+  const recordedWatchCount = 11 * (extraContextCount + 1)
+  const maxRequests = (openViews.length + 4 * extraContextCount) * 4 + 2 * recordedWatchCount
   reportFigure('life.herd.requests', requests, 'requests', `<= ${maxRequests}`)
   expect(requests).toBeLessThanOrEqual(maxRequests)
   for (const { view } of openViews) view.close()

@@ -48,7 +48,9 @@ export function createTimeline(options: TimelineOptions, isRecording = false) {
       if (recorders.has(api) || kubeconfig.find(api.context)?.origin !== 'kubeconfig') continue
       const getEndpoint = (): string =>
         JSON.stringify(kubeconfig.resolve(api.context), ['server', 'tls', 'ca'])
-      recorders.set(api, new Recorder({ ...options, api, runJob, root, getEndpoint, onChange }))
+      // Starting the watches of many contexts at once would block the main thread.
+      const delayMs = 1000 * [...recorders.values()].filter(({ folder }) => folder === null).length
+      recorders.set(api, new Recorder({ ...options, api, runJob, root, getEndpoint, onChange }, delayMs))
     }
   }
   const subscriptions = [contexts.sessions.subscribe(update), settings.value.subscribe(update)]

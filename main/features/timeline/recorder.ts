@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { defineSummaryStore, KindWatch, missingKindState } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { pause } from '#shared/async/index.ts'
+import { Observable, pause } from '#shared/async/index.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 import type { Discovery, TimeSpan } from '#shared/ipc/index.ts'
 import { textAt } from '#shared/kube/index.ts'
@@ -21,6 +21,7 @@ interface RecorderOptions extends Cluster {
 const recordedPattern =
   /^((admissionregistration|apiextensions|rbac\.authorization)\.k8s\.io|policies\.kyverno\.io|(templates|constraints|mutations|config|expansion)\.gatekeeper\.sh)\/|^kyverno\.io\/.*Policy(Exception)?$/
 const tickMs = 1000
+const idleMs = 5000
 const maxRetryMs = 120_000
 /** A longer time between two ticks means that the machine slept. */
 const maxTickDelayMs = 20_000
@@ -45,14 +46,15 @@ export class Recorder {
   /** The kinds that have been compared since the last gap, and those that have changed since they were. */
   readonly #compared = new Set<string>()
   readonly #changed = new Set<string>()
+  readonly #events = new Observable(0)
   readonly #finished: Promise<void>
   #discovery: Discovery | undefined
   #savedAt = 0
   #failure = ''
 
-  constructor(options: RecorderOptions) {
+  constructor(options: RecorderOptions, startDelayMs: number) {
     this.#options = options
-    this.#finished = this.#run()
+    this.#finished = pause(options.clock, startDelayMs, this.#controller.signal).then(() => this.#run())
   }
 
   get isLoading(): boolean {
@@ -89,6 +91,8 @@ export class Recorder {
     const { clock, onChange } = this.#options
     const [{ signal }, startedAt] = [this.#controller, clock.elapsed()]
     for (let delayMs = tickMs, last = ''; !signal.aborted; await pause(clock, delayMs, signal)) {
+      if (this.span !== null && this.#changed.size === 0)
+        await pause(clock, idleMs, signal, wake => this.#events.subscribe(wake))
       try {
         await this.#tick()
         delayMs = this.isLoading && clock.elapsed() - startedAt < 5000 ? tickMs / 10 : tickMs
@@ -117,14 +121,15 @@ export class Recorder {
     const lostKinds = this.#kindsIn('stale', 'unreadable').filter(key => this.#compared.has(key))
     if (this.span !== null) {
       const { from, to } = this.span
-      const isLost = phase !== 'ready' || lostKinds.length > 0 || Math.abs(now - to) > maxTickDelayMs
+      const isLost =
+        !['ready', 'closed'].includes(phase) || lostKinds.length > 0 || Math.abs(now - to) > maxTickDelayMs
       const times = [lostAt, ...lostKinds.map(key => this.#watches.get(key)?.getStatus().since)]
       const end = Math.min(to, ...times.map(time => (time ? toServerTime(this.#options, time) : to)))
       this.span = { from, to: isLost ? Math.max(from, end) : now }
       if (isLost || now - this.#savedAt > checkpointMs) await this.#commit([])
       if (isLost) this.#startGap()
     }
-    if (phase !== 'ready' || this.#discovery?.readAt === 0) return
+    if (phase !== 'ready' || !this.#discovery?.readAt) return
     const pending = this.#pendingKinds
     if (pending.length > 0) await this.#compare(pending)
     this.#savedAt ||= now
@@ -134,7 +139,7 @@ export class Recorder {
 
   #watchKinds(): void {
     const discovery = this.#options.api.discovery.get()
-    if (discovery === this.#discovery) return
+    if (discovery === this.#discovery || this.#controller.signal.aborted) return
     this.#discovery = discovery
     // Any comparison also finds the objects of removed kinds.
     if (this.#kindsIn('notServed').length > 0)
@@ -143,7 +148,10 @@ export class Recorder {
       const key = `${group}/${kind}`
       if (this.#watches.has(key) || !recordedPattern.test(key) || !verbs.includes('watch')) continue
       // The store passes the object's key only if its fingerprint changed.
-      const onChange = (objectKey?: string): void => void (objectKey && this.#changed.add(key))
+      const onChange = (objectKey?: string): void => {
+        if (objectKey) this.#changed.add(key)
+        this.#events.set(this.#events.get() + 1)
+      }
       const query = { group, kind, storeFactory, namespace: '' }
       this.#watches.set(key, new KindWatch({ ...this.#options, onChange }, query))
     }

@@ -45,27 +45,19 @@ export function watchTimeline(view: LiveView, query: Query) {
   view.register({ close: restart })
   return view.start(async (): Promise<ClusterTimeline> => {
     if (readAt === 0 && api.discovery.get().readAt > 0) void read(controller)
-    const {
-      folder,
-      span,
-      isLoading: isComparing = false,
-      incomplete: failures = [],
-    } = query.getRecorder() ?? {}
-    const [isLoading, to] = [isReading || isComparing, getEnd()]
-    const incomplete = [
-      ...cluster.incomplete,
-      ...failures,
-      api.session.state.get().snapshotError?.message ?? [],
-    ].flat()
-    const onError = (error: unknown): undefined =>
-      void (failures.length || incomplete.push(errorMessage(error)))
+    const recorder = query.getRecorder()
+    const [isLoading, to] = [isReading || recorder?.isLoading === true, getEnd()]
+    const { snapshotError } = api.session.state.get()
+    const incomplete = cluster.incomplete.concat(recorder?.incomplete ?? [], snapshotError?.message ?? [])
+    const onError = (error: unknown): undefined => {
+      if (recorder?.incomplete.length === 0) incomplete.push(errorMessage(error))
+    }
+    const { folder, span } = recorder ?? {}
     const stored = folder ? await runJob('readRecorded', folder, from).catch(onError) : undefined
     const recorded = (stored?.changes ?? []).map(change => toChange(query, change)).reverse()
     const recordedWrites = new Set(recorded.map(identifyWrite))
-    const changes = [
-      ...recorded,
-      ...cluster.changes.filter(change => !recordedWrites.has(identifyWrite(change))),
-    ]
+    const others = cluster.changes.filter(change => !recordedWrites.has(identifyWrite(change)))
+    const changes = [...recorded, ...others]
       .filter(change => (change.earliest ?? change.time) <= to && isSelected(change))
       .sort((a, b) => b.time - a.time || typeOrder[b.type] - typeOrder[a.type])
     if (changes.splice(maxChanges).length > 0)
@@ -75,10 +67,7 @@ export function watchTimeline(view: LiveView, query: Query) {
   }, restart)
 }
 
-function toChange(
-  { api }: Cluster,
-  { group, kind, key, foundAt: _, ...change }: RecordedChange,
-): TimelineChange {
+function toChange({ api }: Cluster, { group, kind, key, ...change }: RecordedChange): TimelineChange {
   const [namespace = '', name = ''] = key.split('/')
   const info = api.findKind(group, kind)
   const ref = info && change.type !== 'deleted' ? toRef(info, namespace, name) : null
