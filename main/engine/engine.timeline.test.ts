@@ -9,6 +9,7 @@ import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { systemClock } from '#shared/async/index.ts'
 import type { ClusterTimeline } from '#shared/ipc/index.ts'
 import { type Fault, startProxy } from '#test/support/partialData/faults.ts'
+import { isSoak } from '#test/support/soak.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 const { signal } = new AbortController()
@@ -100,7 +101,7 @@ it('shows a change once in two instances, and both start again after one clears 
   expect(recorded(await second.read(value => recorded(value).length > 0))).toEqual(['deleted shared'])
 })
 
-it('does not record the objects of an unreadable kind as deleted', async () => {
+it.runIf(isSoak)('does not record the objects of an unreadable kind as deleted', async () => {
   const first = await open()
   await first.read()
   await first.engine.close()
@@ -126,7 +127,7 @@ it('shows no changes when the context points to another cluster', async () => {
   expect(readdirSync(timelineFolder())).toHaveLength(2)
 })
 
-it('shows sleep and a lost connection as gaps', async () => {
+it.runIf(isSoak)('shows sleep and a lost connection as gaps', async () => {
   const { read, proxy } = await open()
   await read()
   // A difference of a minute would be corrected as clock skew.

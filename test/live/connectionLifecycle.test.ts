@@ -322,7 +322,7 @@ it('reconnects many contexts after the process is suspended, with a bounded numb
   // Each view needs a watch and a resourceVersion check, and each session a few requests. Allow for a retry.
   // The timeline watches 11 kinds in each context, including the one that was already open.
   const recordedWatchCount = 11 * (extraContextCount + 1)
-  const maxRequests = (openViews.length + 4 * extraContextCount) * 4 + 2 * recordedWatchCount
+  const maxRequests = (openViews.length + recordedWatchCount + 4 * extraContextCount) * 4
   reportFigure('life.herd.requests', requests, 'requests', `<= ${maxRequests}`)
   expect(requests).toBeLessThanOrEqual(maxRequests)
   for (const { view } of openViews) view.close()

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, expect, it } from 'vitest'
 import type { ClusterTimeline } from '#shared/ipc/index.ts'
 import { hasHelm, runHelm } from '../support/realistic/index.ts'
+import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
@@ -222,7 +223,7 @@ it.skipIf(!hasHelm)('lists each change once, whether Gatehouse was open or close
   expect(inNamespace.changes).toEqual(changes.filter(({ object }) => object.namespace === 'timeline'))
 })
 
-it('records the objects of a removed kind as deleted', async () => {
+it.runIf(isSoak)('records the objects of a removed kind as deleted', async () => {
   const crd = manifest.split('---')[3]?.replaceAll('timeline.test', 'constraints.gatekeeper.sh') ?? ''
   await apply(crd.replace('Namespaced', 'Cluster'))
   await kubectl('wait --for=condition=Established crd/mice.constraints.gatekeeper.sh')
