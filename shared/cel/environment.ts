@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { type CheckedExpr, check } from './check/checker.ts'
 import type { Declarations, TypeProvider } from './check/declarations.ts'
 import { formatRuntimeType, isSameType, type Type, types } from './check/types.ts'
@@ -106,11 +107,8 @@ interface Language {
 const languages = new WeakMap<readonly Library[], Map<number, Language>>()
 
 function getLanguage(extraLibraries: readonly Library[], minor: number): Language {
-  const byMinor = languages.get(extraLibraries) ?? new Map<number, Language>()
-  languages.set(extraLibraries, byMinor)
-  const language = byMinor.get(minor) ?? buildLanguage(extraLibraries, minor)
-  byMinor.set(minor, language)
-  return language
+  const byMinor = getOrCreate(languages, extraLibraries, () => new Map<number, Language>())
+  return getOrCreate(byMinor, minor, () => buildLanguage(extraLibraries, minor))
 }
 
 /** Returns the libraries that a Kubernetes version has. */

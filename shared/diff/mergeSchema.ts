@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { type Fields, isMapping, isScalar, type Scalar } from '#shared/kube/index.ts'
 
 /** How the items of two lists are matched. */
@@ -66,12 +67,10 @@ export function createMergeSchema(schemaSet: SchemaSet): MergeSchema {
   const cache = new Map<unknown, MergeSchema>()
   const resolve = (node: unknown): MergeSchema => {
     if (!isMapping(node)) return unknownSchema
-    const cached = cache.get(node)
-    if (cached !== undefined) return cached
-    const target = dereference(node, schemaSet)
-    const result = target === null ? unknownSchema : createSchemaNode(target, node, resolve)
-    cache.set(node, result)
-    return result
+    return getOrCreate(cache, node, () => {
+      const target = dereference(node, schemaSet)
+      return target === null ? unknownSchema : createSchemaNode(target, node, resolve)
+    })
   }
   return resolve(Object.hasOwn(schemaSet.schemas, schemaSet.root) ? schemaSet.schemas[schemaSet.root] : null)
 }

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 /** Classifies phases, reasons and condition types by keyword, independent of kind or group. */
 
 /** `absent` means not ready or not there, as in `NotReady` or `Missing`. It is milder than `failure`. */
@@ -46,12 +47,10 @@ function memoize<Result>(compute: (text: string) => Result | null): (text: strin
   const results = new Map<string, Result | null>()
   return text => {
     if (text === '' || text.length > maxTextLength) return null
-    const cached = results.get(text)
-    if (cached !== undefined) return cached
-    if (results.size >= maxCacheSize) results.clear()
-    const result = compute(text)
-    results.set(text, result)
-    return result
+    return getOrCreate(results, text, () => {
+      if (results.size >= maxCacheSize) results.clear()
+      return compute(text)
+    })
   }
 }
 

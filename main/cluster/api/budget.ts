@@ -1,5 +1,6 @@
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 
 /** Average interval between background requests. Allows at most 12 per minute, even if sent in pairs. */
 const spacingMs = 5500
@@ -77,7 +78,5 @@ const budgets = new WeakMap<ClusterSession, RequestBudget>()
 
 /** The budget shared by all background requests of a session. */
 export function getRequestBudget(session: ClusterSession, clock: Clock): RequestBudget {
-  const budget = budgets.get(session) ?? new RequestBudget(clock)
-  budgets.set(session, budget)
-  return budget
+  return getOrCreate(budgets, session, () => new RequestBudget(clock))
 }

@@ -1,4 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import { resourceKey } from '#shared/kube/index.ts'
 import { BufferingDetector } from './bufferingDetector.ts'
@@ -46,13 +47,11 @@ class WatchRegistry implements Watches {
   share<S extends WatchStore>(api: ApiClient, target: WatchTarget, factory: StoreFactory<S>): SharedWatch<S> {
     const entries = this.#getOrCreateEntries(api, factory)
     const key = targetKey(target)
-    let entry = entries.get(key)
-    if (entry === undefined) {
+    const entry = getOrCreate(entries, key, () => {
       const store = factory.create(api, target)
       const reflector = new Reflector(api, target, factory, store, this.#getClientDeps(api))
-      entry = { store, reflector, refCount: 0 }
-      entries.set(key, entry)
-    }
+      return { store, reflector, refCount: 0 }
+    })
     entry.refCount++
     return createHandle(entry as Entry & { readonly store: S }, () => {
       entries.delete(key)
@@ -72,21 +71,20 @@ class WatchRegistry implements Watches {
 
   #getClientDeps(api: ApiClient): WatchDependencies {
     const { clock, random } = this.#sharedDeps
-    const deps = this.#depsByClient.get(api) ?? {
+    return getOrCreate(this.#depsByClient, api, () => ({
       ...this.#sharedDeps,
       heartbeat: new Heartbeat(api.session, clock, random),
       buffering: new BufferingDetector(clock),
-    }
-    this.#depsByClient.set(api, deps)
-    return deps
+    }))
   }
 
   #getOrCreateEntries(api: ApiClient, factory: StoreFactory<WatchStore>): Map<string, Entry> {
-    const factories = this.#byClient.get(api) ?? new Map<StoreFactory<WatchStore>, Map<string, Entry>>()
-    this.#byClient.set(api, factories)
-    const entries = factories.get(factory) ?? new Map<string, Entry>()
-    factories.set(factory, entries)
-    return entries
+    const factories = getOrCreate(
+      this.#byClient,
+      api,
+      () => new Map<StoreFactory<WatchStore>, Map<string, Entry>>(),
+    )
+    return getOrCreate(factories, factory, () => new Map<string, Entry>())
   }
 
   #removeIfEmpty(api: ApiClient, factory: StoreFactory<WatchStore>): void {

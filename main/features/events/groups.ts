@@ -1,4 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   type EventFacet,
   type EventFilter,
@@ -24,12 +25,10 @@ interface Group {
 const groupKeyCache = new WeakMap<EventSummary, string>()
 
 function groupKey(event: EventSummary): string {
-  const cached = groupKeyCache.get(event)
-  if (cached !== undefined) return cached
-  const { type, reason, kind, namespace, name, message } = event
-  const key = JSON.stringify([type, reason, kind, namespace, name, normalizeMessage(message)])
-  groupKeyCache.set(event, key)
-  return key
+  return getOrCreate(groupKeyCache, event, () => {
+    const { type, reason, kind, namespace, name, message } = event
+    return JSON.stringify([type, reason, kind, namespace, name, normalizeMessage(message)])
+  })
 }
 
 /** Groups events by object, reason and normalized message. */

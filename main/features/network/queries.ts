@@ -1,5 +1,5 @@
 /** Evaluates queries from the Network view and the CLI. Runs in the network worker. */
-import { once } from '#shared/async/index.ts'
+import { getOrCreate, once } from '#shared/async/index.ts'
 import type { NetworkQuery, NetworkResult, WorkloadMatrix } from '#shared/ipc/index.ts'
 import { findNetworkProblems } from '#shared/network/checks.ts'
 import {
@@ -106,8 +106,7 @@ function buildWorkloadMatrix(
       if (!isComplete) return unknownIndex
       if (source === target && source.ref?.kind === 'Pod') return allowedIndex
       const outcome = model.evaluatePeers(source, target)
-      const index = indexByOutcome.get(outcome) ?? outcomes.length
-      indexByOutcome.set(outcome, index)
+      const index = getOrCreate(indexByOutcome, outcome, () => outcomes.length)
       outcomes[index] ??= {
         reachability: getReachability(outcome),
         ports: formatPorts(toPorts(outcome.allowed)),

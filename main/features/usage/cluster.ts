@@ -1,4 +1,5 @@
 import { LiveView } from '#main/cluster/live/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type {
   ClusterUsage,
   MetricsState,
@@ -65,16 +66,14 @@ function aggregatePods(pods: readonly PodResources[], { feed }: UsageStreamOptio
   const incomplete: PodUsage[] = []
   for (const pod of pods) {
     const metrics = feed.pods.histories.get(`${pod.namespace}/${pod.name}`)
-    const totals = byNamespace.get(pod.namespace) ?? createEmptyTotals()
-    byNamespace.set(pod.namespace, totals)
+    const totals = getOrCreate(byNamespace, pod.namespace, () => createEmptyTotals())
     addPodToTotals(totals, pod, metrics)
     if (hasIncompleteResources(pod)) {
       totals.incompleteCount++
       incomplete.push(toPodUsage(pod, metrics))
     }
     if (pod.node === '') continue
-    const nodeTotals = byNode.get(pod.node) ?? createEmptyTotals()
-    byNode.set(pod.node, nodeTotals)
+    const nodeTotals = getOrCreate(byNode, pod.node, () => createEmptyTotals())
     addPodToTotals(nodeTotals, pod, metrics)
   }
   incomplete.sort((a, b) => (b.memory.used ?? -1) - (a.memory.used ?? -1))

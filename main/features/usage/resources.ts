@@ -1,5 +1,6 @@
 import { defineSummaryStore } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type { ContainerResourceUsage, NodeCapacity, PodUsage, QuotaEntry } from '#shared/ipc/index.ts'
 import { nodeStatus } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
@@ -77,9 +78,7 @@ function findMissingFields(pod: unknown): readonly string[] {
   })
   const labels = missing.map(({ label }) => label)
   const key = labels.join()
-  const interned = internedLists.get(key) ?? labels
-  internedLists.set(key, interned)
-  return interned
+  return getOrCreate(internedLists, key, () => labels)
 }
 
 function readPodDetail(item: ReceivedItem): PodDetail | null {

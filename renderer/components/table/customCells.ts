@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { getOrCreate } from '#shared/async/index.ts'
 
 /** Custom cell content and the element to render it into. */
 export interface CustomCell {
@@ -19,7 +20,5 @@ let lastId = 0
 
 /** Returns a stable React key for a container, so that its content keeps its state. */
 export function getContainerKey(container: HTMLElement): string {
-  const key = keys.get(container) ?? String(++lastId)
-  keys.set(container, key)
-  return key
+  return getOrCreate(keys, container, () => String(++lastId))
 }

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   type LabelSelector as CompiledSelector,
   type Fields,
@@ -48,16 +49,14 @@ const compiledSelectors = new WeakMap<LabelSelector, CompiledSelector | null>()
 
 /** Converts a selector for `matchesLabels`, keeping the order of its requirements. Null if it is invalid. */
 function compileSelector(selector: LabelSelector): CompiledSelector | null {
-  const cached = compiledSelectors.get(selector)
-  if (cached !== undefined) return cached
-  const parsed = toLabelSelector({
-    matchExpressions: selector.requirements.map(requirement =>
-      requirement.operator === '=' ? { ...requirement, operator: 'In' } : requirement,
-    ),
+  return getOrCreate(compiledSelectors, selector, () => {
+    const parsed = toLabelSelector({
+      matchExpressions: selector.requirements.map(requirement =>
+        requirement.operator === '=' ? { ...requirement, operator: 'In' } : requirement,
+      ),
+    })
+    return parsed.ok ? parsed.selector : null
   })
-  const compiled = parsed.ok ? parsed.selector : null
-  compiledSelectors.set(selector, compiled)
-  return compiled
 }
 
 export function isValidSelector(selector: LabelSelector): boolean {

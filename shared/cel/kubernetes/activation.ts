@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { fieldsOf, type GroupVersionKind, type Resource } from '#shared/kube/index.ts'
 import type { AuthorizationLookup, Subject } from '#shared/rbac/request.ts'
 import { createAuthorizer, createResourceCheck } from '../libraries/authorizer.ts'
@@ -104,11 +105,7 @@ export function createActivation(input: AdmissionInput, getVariables: () => Valu
   return {
     resolve: name => {
       if (name === 'variables') return getVariables()
-      const cached = cache.get(name)
-      if (cached !== undefined) return cached
-      const value = resolveVariable(name, input)
-      cache.set(name, value)
-      return value
+      return getOrCreate(cache, name, () => resolveVariable(name, input))
     },
   }
 }

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import type { TypeProvider } from '../check/declarations.ts'
 import { type Type, types } from '../check/types.ts'
 import type { CompiledExpression, Evaluation } from '../environment.ts'
@@ -77,11 +78,7 @@ export class LazyVariables extends OpaqueValue {
   override field(name: string): Result | undefined {
     const compiled = this.#declared.find(name)
     if (compiled === undefined) return undefined
-    const cached = this.#cache.get(name)
-    if (cached !== undefined) return cached
-    const value = this.#evaluateVariable(name, compiled)
-    this.#cache.set(name, value)
-    return value
+    return getOrCreate(this.#cache, name, () => this.#evaluateVariable(name, compiled))
   }
 
   #evaluateVariable(name: string, compiled: CompiledExpression): Result {

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { parseApiVersion } from '#shared/kube/index.ts'
 import type { EngineAuditor } from '#shared/policy/audit/engines.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
@@ -44,13 +45,11 @@ export class EngineCounter {
       const reasonKey = `${ruleKey} ${reason}`
       const key =
         this.#notEvaluated.has(reasonKey) || this.#notEvaluated.size < maxReasons ? reasonKey : ruleKey
-      const entry = this.#notEvaluated.get(key) ?? { ...rule, engine, reason, objects: 0 }
+      const entry = getOrCreate(this.#notEvaluated, key, () => ({ ...rule, engine, reason, objects: 0 }))
       entry.objects++
-      this.#notEvaluated.set(key, entry)
       const objectKey = keyOf({ ...object, group: parseApiVersion(object.apiVersion).group })
-      const entries = this.#notEvaluatedByObject.get(objectKey) ?? []
+      const entries = getOrCreate(this.#notEvaluatedByObject, objectKey, () => [])
       entries.push(entry)
-      this.#notEvaluatedByObject.set(objectKey, entries)
     }
   }
 

@@ -3,7 +3,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { EventIndex } from '#shared/admission/health/events.ts'
 import type { CallHistory, CallTarget, Observation } from '#shared/admission/health/types.ts'
 import { parseFailedWebhookName } from '#shared/admission/health/verdict.ts'
-import { type Clock, Observable, type Unsubscribe } from '#shared/async/index.ts'
+import { type Clock, getOrCreate, Observable, type Unsubscribe } from '#shared/async/index.ts'
 import { MetricsPoller } from './metricsPoller.ts'
 import { WarningEventPoller } from './warningEventPoller.ts'
 
@@ -37,8 +37,7 @@ export class ObservedCalls {
     clock: Clock,
     onChange: () => void,
   ): { calls: ObservedCalls; release: Unsubscribe } {
-    const calls = instances.get(api) ?? new ObservedCalls(api, clock)
-    instances.set(api, calls)
+    const calls = getOrCreate(instances, api, () => new ObservedCalls(api, clock))
     calls.#refCount++
     const unsubscribe = calls.#version.subscribe(onChange)
     const release = (): void => {

@@ -5,6 +5,7 @@ import type { RegoQuery } from '#shared/admission/engines/model.ts'
 import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { tracePod, traceWithPods } from '#shared/admission/trace/podTrace.ts'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import { AuditRun } from '../audit/run.ts'
 import { runFindingJob } from '../findings/findingJobs.ts'
@@ -41,9 +42,7 @@ serveJobs(({ job, stateKey, updates, releasedKeys }: WorkerRequest, isCanceled) 
 })
 
 function getStore(key: string): ClusterStateStore {
-  const store = stores.get(key) ?? new ClusterStateStore()
-  stores.set(key, store)
-  return store
+  return getOrCreate(stores, key, () => new ClusterStateStore())
 }
 
 function runJob(job: Job, stateKey: string, isCanceled: () => boolean): JobResults[Job['type']] {
@@ -104,9 +103,7 @@ function runTrace(job: TraceJob, stateKey: string, isCanceled: () => boolean): J
 }
 
 function getPolicyCache(context: string): PolicyCache {
-  const policies = policyCaches.get(context) ?? new PolicyCache()
-  policyCaches.set(context, policies)
-  return policies
+  return getOrCreate(policyCaches, context, () => new PolicyCache())
 }
 
 function getDependencyReport(store: ClusterStateStore, requested: readonly Dependency[]): DependencyReport {

@@ -1,4 +1,5 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { at, formatAge, numberAt, ownersAt, readOwnership, textAt } from '#shared/kube/index.ts'
@@ -55,9 +56,7 @@ export class FinalizerInspector {
       case 'server':
         return Promise.resolve({ state: 'responding', isOwnerRunning: true })
       case 'lease': {
-        const lookup = this.#leases.get(source.name) ?? this.#readLease(source.name)
-        this.#leases.set(source.name, lookup)
-        return lookup
+        return getOrCreate(this.#leases, source.name, () => this.#readLease(source.name))
       }
       case 'workload':
         return this.#guessController([source.name])

@@ -1,4 +1,5 @@
 import { type EvictionVerdict, evaluateEviction, type PdbState } from '#shared/apiserver/eviction/pdb.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { OperationContext, Target } from '../targets.ts'
 import { loadPdbs } from './loadPdbs.ts'
@@ -65,8 +66,6 @@ export class PdbGuard {
   }
 
   #getLock({ ref }: Target): Semaphore {
-    const lock = this.#locks.get(ref.namespace) ?? new Semaphore(1)
-    this.#locks.set(ref.namespace, lock)
-    return lock
+    return getOrCreate(this.#locks, ref.namespace, () => new Semaphore(1))
   }
 }

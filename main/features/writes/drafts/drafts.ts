@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { Observable } from '#shared/async/index.ts'
+import { getOrCreate, Observable } from '#shared/async/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { Draft, DraftSummary } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, refKey, withoutManagedFields } from '#shared/kube/index.ts'
@@ -48,11 +48,9 @@ export class Drafts {
     const existing = ref === null ? undefined : this.#findByRef(context, ref)
     if (existing !== undefined) return { id: existing.metadata.id }
     // Concurrent opens of the same object share one draft.
-    const opening =
-      this.#pendingOpens.get(key) ??
-      this.#create(params, signal).finally(() => this.#pendingOpens.delete(key))
-    this.#pendingOpens.set(key, opening)
-    return opening
+    return getOrCreate(this.#pendingOpens, key, () =>
+      this.#create(params, signal).finally(() => this.#pendingOpens.delete(key)),
+    )
   }
 
   /** @throws AppError `gone` if the draft does not exist */

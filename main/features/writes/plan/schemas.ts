@@ -1,4 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type { KindSchema } from '#shared/ipc/index.ts'
 import { type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 
@@ -9,11 +10,9 @@ export function createSchemaLookup(api: ApiClient): SchemaLookup {
   const schemas = new Map<string, Promise<KindSchema | null>>()
   return ({ apiVersion, kind }) => {
     const key = `${apiVersion}/${kind}`
-    const cached = schemas.get(key)
-    if (cached !== undefined) return cached
-    const { group, version } = parseApiVersion(apiVersion)
-    const promise = api.schema(group, version, kind).catch(() => null)
-    schemas.set(key, promise)
-    return promise
+    return getOrCreate(schemas, key, () => {
+      const { group, version } = parseApiVersion(apiVersion)
+      return api.schema(group, version, kind).catch(() => null)
+    })
   }
 }

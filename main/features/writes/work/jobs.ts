@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   compare,
   createMergeSchema,
@@ -58,9 +59,7 @@ const mergeSchemas = new WeakMap<KindSchema, MergeSchema>()
 /** Derives the list types and merge keys from an OpenAPI schema. The result is cached. */
 export function getMergeSchema(schema: KindSchema | null): MergeSchema {
   if (schema === null) return unknownSchema
-  const mergeSchema = mergeSchemas.get(schema) ?? createMergeSchema(schema)
-  mergeSchemas.set(schema, mergeSchema)
-  return mergeSchema
+  return getOrCreate(mergeSchemas, schema, () => createMergeSchema(schema))
 }
 
 export function runJob<J extends Job>(job: J): JobResults[J['type']] {

@@ -1,4 +1,5 @@
 import { gunzipSync } from 'node:zlib'
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   apiVersionOf,
   at,
@@ -28,12 +29,10 @@ export function getBuiltInSchema(
   kind: GroupVersionKind,
 ): { readonly root: string; readonly schemas: Fields } | null {
   const path = `${kind.group === '' ? 'api' : 'apis'}/${apiVersionOf(kind)}`
-  let schemas = schemasByPath.get(path)
-  if (schemas === undefined) {
+  const schemas = getOrCreate(schemasByPath, path, () => {
     const bytes = readOpenApiDocument(path)
-    schemas = fieldsOf(bytes && at(JSON.parse(gunzipSync(bytes).toString('utf8')), 'components', 'schemas'))
-    schemasByPath.set(path, schemas)
-  }
+    return fieldsOf(bytes && at(JSON.parse(gunzipSync(bytes).toString('utf8')), 'components', 'schemas'))
+  })
   const [root] =
     Object.entries(schemas).find(([, schema]) =>
       listAt(schema, 'x-kubernetes-group-version-kind').some(

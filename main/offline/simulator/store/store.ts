@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { Collection, keyOf, objectKey } from './collection.ts'
 import type { Change } from './history.ts'
@@ -37,12 +38,7 @@ export class SnapshotStore {
 
   collection({ group, resource }: StoredResource): Collection {
     const key = `${group}/${resource}`
-    let collection = this.#collections.get(key)
-    if (collection === undefined) {
-      collection = new Collection(this.#historyLimit, 0)
-      this.#collections.set(key, collection)
-    }
-    return collection
+    return getOrCreate(this.#collections, key, () => new Collection(this.#historyLimit, 0))
   }
 
   get(resource: StoredResource, namespace: string, name: string): KubeObject | null {

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   type Fields,
   fieldsOf,
@@ -203,9 +204,7 @@ export class ObjectCollector {
 
   #getBucket({ group, version, kind }: GroupVersionKind): KindBucket {
     const key = `${group}/${version}/${kind}`
-    const bucket = this.kinds.get(key) ?? { group, version, kind, objects: new Map(), plural: '' }
-    this.kinds.set(key, bucket)
-    return bucket
+    return getOrCreate(this.kinds, key, () => ({ group, version, kind, objects: new Map(), plural: '' }))
   }
 
   #recordKubeletVersion({ apiVersion, kind, status }: KubeObject): void {

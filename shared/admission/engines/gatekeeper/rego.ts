@@ -3,7 +3,7 @@
 import { findRequestNamespace, toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
 import { hiddenText } from '#shared/admission/evaluation/redaction.ts'
 import { toGoJson } from '#shared/apiserver/go/index.ts'
-import { once } from '#shared/async/index.ts'
+import { getOrCreate, once } from '#shared/async/index.ts'
 import { toRequestJson } from '#shared/cel/kubernetes/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import type { CheckOutcome, EngineContext, RegoProgram, RegoResult } from '../model.ts'
@@ -49,8 +49,7 @@ export function createRegoRunner(
       ...(namespace?.type === 'found' ? { namespaceObject: namespace.namespace } : {}),
     }
     const input = toGoJson({ review, parameters })
-    const inventoryKey = inventoryKeys.get(inventory) ?? fingerprint(inventory.json)
-    inventoryKeys.set(inventory, inventoryKey)
+    const inventoryKey = getOrCreate(inventoryKeys, inventory, () => fingerprint(inventory.json))
     const batchKey = `${getProgramKey()} ${inventoryKey}`
     const query = {
       batchKey,

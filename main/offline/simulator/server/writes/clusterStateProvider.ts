@@ -1,6 +1,7 @@
 import { gunzipSync } from 'node:zlib'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type { ClusterState, SchemaLookup } from '#shared/apiserver/request/types.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   at,
   fieldsOf,
@@ -111,12 +112,10 @@ export class ClusterStateProvider {
 
   #getDocument(path: string): SchemaDocument | null {
     this.#getDiscovery() // Clears the cached documents if the CRDs changed.
-    const cached = this.#documents.get(path)
-    if (cached !== undefined) return cached
-    const document = getOpenApiDocument(this.#catalog, path)
-    const parsed = document === null ? null : readDocument(document)
-    this.#documents.set(path, parsed)
-    return parsed
+    return getOrCreate(this.#documents, path, () => {
+      const document = getOpenApiDocument(this.#catalog, path)
+      return document === null ? null : readDocument(document)
+    })
   }
 }
 
