@@ -189,7 +189,6 @@ it('satisfies merge invariants for random objects', () => {
     expect(runMerge(base, mine, base), `seed ${seed}: no remote changes`).toMatchObject({
       merged: mine,
       conflicts: [],
-      incomingPaths: [],
     })
     expect(runMerge(base, mine, mine), `seed ${seed}: identical changes`).toMatchObject({
       merged: mine,

@@ -23,19 +23,12 @@ export interface MergeResult {
   /** Conflicts resolve to `mine`. */
   readonly merged: unknown
   readonly conflicts: readonly MergeConflict[]
-  /** Paths whose value comes from `theirs`. */
-  readonly incomingPaths: readonly FieldPath[]
 }
 
 interface Sides {
   readonly base: unknown
   readonly mine: unknown
   readonly theirs: unknown
-}
-
-interface MergeState {
-  readonly conflicts: MergeConflict[]
-  readonly incomingPaths: FieldPath[]
 }
 
 /** Deeper values are merged atomically, because each level compares its entire subtree. */
@@ -49,32 +42,28 @@ export function mergeThreeWay({
   shape = unknownSchema,
   ...sides
 }: Sides & { readonly shape?: MergeSchema }): MergeResult {
-  const state: MergeState = { conflicts: [], incomingPaths: [] }
-  const merged = mergeAt(sides, shape, [], state)
-  return { merged, ...state }
+  const conflicts: MergeConflict[] = []
+  const merged = mergeAt(sides, shape, [], conflicts)
+  return { merged, conflicts }
 }
 
-function mergeAt(sides: Sides, shape: MergeSchema, path: FieldPath, state: MergeState): unknown {
+function mergeAt(sides: Sides, shape: MergeSchema, path: FieldPath, conflicts: MergeConflict[]): unknown {
   const { base, mine, theirs } = sides
-  const accept = (side: 'mine' | 'theirs'): unknown => {
-    if (side === 'theirs') state.incomingPaths.push(path)
-    return sides[side]
-  }
   // Compare without the schema first, so that a change from `80` (a port number) to `"80"` (possibly a port
   // name) counts as an edit. That edit is dropped only if the other side changed the value.
   const changedSide = findChangedSide(sides, unknownSchema)
-  if (changedSide !== null) return accept(changedSide)
+  if (changedSide !== null) return sides[changedSide]
   if (path.length < maxDepth) {
     if (isMapping(mine) && isMapping(theirs) && !shape.isAtomicMap)
-      return mergeFields(isMapping(base) ? base : {}, mine, theirs, shape, path, state)
+      return mergeFields(isMapping(base) ? base : {}, mine, theirs, shape, path, conflicts)
     if (Array.isArray(mine) && Array.isArray(theirs)) {
-      const list = mergeItems(Array.isArray(base) ? base : [], mine, theirs, shape, path, state)
+      const list = mergeItems(Array.isArray(base) ? base : [], mine, theirs, shape, path, conflicts)
       if (list !== null) return list
     }
   }
   const changedByValue = findChangedSide(sides, shape)
-  if (changedByValue !== null) return accept(changedByValue)
-  state.conflicts.push({ path, ...omitUndefined({ base, mine, theirs }) })
+  if (changedByValue !== null) return sides[changedByValue]
+  conflicts.push({ path, ...omitUndefined({ base, mine, theirs }) })
   return mine
 }
 
@@ -91,12 +80,12 @@ function mergeFields(
   theirs: Fields,
   shape: MergeSchema,
   path: FieldPath,
-  state: MergeState,
+  conflicts: MergeConflict[],
 ): Fields {
   const merged = new Map<string, unknown>()
   for (const name of new Set([...Object.keys(mine), ...Object.keys(theirs), ...Object.keys(base)])) {
     const sides = { base: ownValue(base, name), mine: ownValue(mine, name), theirs: ownValue(theirs, name) }
-    const value = mergeAt(sides, shape.field(name), [...path, name], state)
+    const value = mergeAt(sides, shape.field(name), [...path, name], conflicts)
     if (value !== undefined) merged.set(name, value)
   }
   return Object.fromEntries(merged)
@@ -109,7 +98,7 @@ function mergeItems(
   theirs: readonly unknown[],
   shape: MergeSchema,
   path: FieldPath,
-  state: MergeState,
+  conflicts: MergeConflict[],
 ): readonly unknown[] | null {
   const pairing = shape.listType()
   const [baseToMine, baseToTheirs, mineToTheirs] = [
@@ -140,7 +129,7 @@ function mergeItems(
         mine: myItems.get(key)?.value,
         theirs: theirItems.get(key)?.value,
       }
-      const value = mergeAt(sides, itemShape, [...path, element], state)
+      const value = mergeAt(sides, itemShape, [...path, element], conflicts)
       return value === undefined ? [] : [value]
     },
   )

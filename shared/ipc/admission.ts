@@ -149,7 +149,6 @@ export interface AuditView {
 
 export interface AuditFile {
   readonly name: string
-  readonly mediaType: string
   readonly text: string
 }
 

@@ -129,7 +129,6 @@ export type OperationType = Operation['type']
 
 /** Explains why a terminating object still exists. */
 export interface StuckDeletion {
-  readonly since: number
   /** Each finalizer with its controller, if known, and that controller's health. */
   readonly finalizers: readonly {
     readonly name: string

@@ -118,10 +118,6 @@ export interface YamlCopyProgress {
 /** Labels of a kind with their values, most frequent first. */
 export interface LabelSuggestions {
   readonly labels: readonly { readonly key: string; readonly values: readonly string[] }[]
-  /** The number of objects sampled. */
-  readonly sampleSize: number
-  /** Whether the sample covers all objects. */
-  readonly isComplete: boolean
 }
 
 const sortSchema = z.strictObject({

@@ -25,8 +25,6 @@ export interface Terminal {
   /** Absent while the process runs or if no exit code was reported. */
   readonly exitCode?: number
   readonly reason?: AppErrorBody
-  /** Milliseconds since the epoch. */
-  readonly startedAt: number
   readonly endedAt?: number
   readonly canReopen: boolean
   /** An object created for this terminal that still exists, e.g. `Pod debug/node-debugger-x`. */

@@ -157,8 +157,6 @@ export type PrometheusState =
 export interface UsageHistory {
   readonly times: readonly number[]
   readonly series: readonly UsageSeries[]
-  /** The number of series dropped because of the limit. */
-  readonly omitted: number
 }
 
 const rowKeysSchema = z.array(z.string().min(1).max(520)).max(400)

@@ -1,4 +1,4 @@
-import { at, fieldsOf, listAt, listOf, numberOf, stringOf } from './access.ts'
+import { at, fieldsOf, listAt, listOf, stringOf } from './access.ts'
 import type { KubeObject } from './object.ts'
 
 /** The metadata that admission needs, read defensively. */
@@ -6,7 +6,6 @@ export interface ObjectIdentity {
   readonly name: string
   readonly namespace: string
   readonly uid: string
-  readonly generation: number | null
   readonly labels: Readonly<Record<string, string>>
 }
 
@@ -16,7 +15,6 @@ export function identityOf(object: KubeObject): ObjectIdentity {
     name: stringOf(metadata.name),
     namespace: stringOf(metadata.namespace),
     uid: stringOf(metadata.uid),
-    generation: numberOf(metadata.generation),
     labels: readLabels(metadata.labels),
   }
 }
@@ -32,7 +30,6 @@ export function readLabels(value: unknown): Readonly<Record<string, string>> {
 /** A field manager from `managedFields`. */
 export interface FieldManager {
   readonly manager: string
-  readonly operation: string
   /** The time of the last write in milliseconds since the epoch, or 0. */
   readonly writtenAt: number
 }
@@ -47,7 +44,7 @@ export function getFieldManagers(object: KubeObject): readonly FieldManager[] {
     const time = Date.parse(stringOf(fields.time)) || 0
     const existing = latest.get(manager)
     if (existing === undefined || existing.writtenAt < time) {
-      latest.set(manager, { manager, operation: stringOf(fields.operation), writtenAt: time })
+      latest.set(manager, { manager, writtenAt: time })
     }
   }
   return [...latest.values()].sort((a, b) => b.writtenAt - a.writtenAt)

@@ -102,7 +102,6 @@ export function parseText(
   } catch (error) {
     if (!(error instanceof LimitError)) throw error
     const wholeText = { index: 0, from: 0, to: text.length }
-    problems.documentIndex = 0
     problems.add('error', error.message, { from: 0, to: 0 })
     trees.splice(0, trees.length, { ...wholeText, root: null, hasParseError: true })
     documents.splice(0, documents.length, { ...wholeText, object: null, value: undefined, isEmpty: false })

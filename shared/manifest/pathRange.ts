@@ -7,8 +7,6 @@ export interface PathRange {
   /** UTF-16 offsets of the whole entry, starting at its key or dash. */
   readonly from: number
   readonly to: number
-  /** The start of the value; equal to `to` if the value is empty. */
-  readonly valueFrom: number
   /** The 1-based position of `from`. */
   readonly line: number
   readonly column: number
@@ -26,12 +24,7 @@ export function findPathRange(text: string, documentIndex: number, path: Manifes
     range = child
     node = child.value
   }
-  return {
-    from: range.from,
-    to: range.to,
-    valueFrom: node?.from ?? range.to,
-    ...lines.at(range.from),
-  }
+  return { from: range.from, to: range.to, ...lines.at(range.from) }
 }
 
 /** Line and column of the value at a path, or of its closest ancestor that exists. */

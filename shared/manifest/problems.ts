@@ -17,8 +17,6 @@ export interface ManifestProblem {
   /** 1-based. */
   readonly line: number
   readonly column: number
-  /** Index of the document. */
-  readonly documentIndex: number
   /** A quick fix. */
   readonly fix?: { readonly title: string; readonly edits: readonly TextEdit[] }
 }
@@ -32,7 +30,6 @@ const maxMessageLength = 500
 export class ProblemList {
   readonly #problems: ManifestProblem[] = []
   readonly #lines: LineIndex
-  documentIndex = 0
 
   constructor(lines: LineIndex) {
     this.#lines = lines
@@ -50,7 +47,7 @@ export class ProblemList {
   ): void {
     if (this.isFull && severity !== 'error') return
     if (this.#problems.length >= maxProblems * 2) return // Errors have a higher limit than warnings.
-    const location = { from, to, ...this.#lines.at(from), documentIndex: this.documentIndex }
+    const location = { from, to, ...this.#lines.at(from) }
     const truncated = message.length > maxMessageLength ? `${message.slice(0, maxMessageLength)}…` : message
     this.#problems.push({ severity, message: truncated, ...location, ...(fix === undefined ? {} : { fix }) })
   }

@@ -18,13 +18,11 @@ export function schemaProblems(
   const tree = parseTextCached(text).trees[documentIndex]
   const rootSchema = schemaRoot(schema)
   if (tree === undefined || tree.root === null || tree.hasParseError || rootSchema === null) return []
-  const problems = createProblemList(text, documentIndex)
+  const problems = createProblemList(text)
   new SchemaChecker(problems, isPartial).check(tree.root, rootSchema, '')
   return problems.getAll()
 }
 
-export function createProblemList(text: string, documentIndex: number): ProblemList {
-  const problems = new ProblemList(parseTextCached(text).lines)
-  problems.documentIndex = documentIndex
-  return problems
+export function createProblemList(text: string): ProblemList {
+  return new ProblemList(parseTextCached(text).lines)
 }

@@ -39,7 +39,6 @@ export class LiveTerminal {
     this.#terminal = {
       ...{ id, context, kind, namespace, pod, container, node, command, isTty },
       phase: 'connecting',
-      startedAt: clock.now(),
       canReopen: false,
     }
     this.#connect()
@@ -101,8 +100,7 @@ export class LiveTerminal {
     this.#inputQueue = Promise.resolve()
     const { exitCode: _code, reason: _reason, endedAt: _at, ...rest } = this.#terminal
     this.output.setEnded(false)
-    const { clock } = this.#options
-    this.#setTerminal({ ...rest, phase: 'connecting', startedAt: clock.now(), canReopen: false })
+    this.#setTerminal({ ...rest, phase: 'connecting', canReopen: false })
     this.#connect()
   }
 

@@ -27,7 +27,7 @@ export function findCelProblems(
   const groups = getExpressionGroups(object)
   if (groups.length === 0) return { problems: [], scopes: [] }
   const locations = findDocumentExpressions(text, documentIndex)
-  const problems = createProblemList(text, documentIndex)
+  const problems = createProblemList(text)
   const scopes = groups.map(group => {
     const { prefix: pathPrefix, paramKind, texts: expressions } = group
     const { kinds, skipped } = findMatchingKinds(group.rules, context.resources)

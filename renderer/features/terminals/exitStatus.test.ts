@@ -13,7 +13,6 @@ const terminal: Terminal = {
   command: ['sh'],
   isTty: true,
   phase: 'open',
-  startedAt: 0,
   canReopen: true,
 }
 

@@ -82,13 +82,11 @@ export function useStableValue<T>(key: string | null, value: T): T {
 export function useStreams<S extends StreamName>(
   name: S,
   paramsList: readonly ParamsOf<Contract[S]>[],
-  isEnabled = true,
 ): readonly StreamState<ValueOf<Contract[S]>>[] {
   type State = StreamState<ValueOf<Contract[S]>>
   const stableParamsList = useStableValue(JSON.stringify(paramsList), paramsList)
   const [states, setStates] = useState<Readonly<Record<string, State>>>({})
   useEffect(() => {
-    if (!isEnabled) return
     const streams = stableParamsList.map(params => {
       const key = JSON.stringify(params)
       const update = (patch: Partial<State>) =>
@@ -101,7 +99,7 @@ export function useStreams<S extends StreamName>(
     return () => {
       for (const stream of streams) stream.close()
     }
-  }, [name, stableParamsList, isEnabled])
+  }, [name, stableParamsList])
   return useMemo(
     () => stableParamsList.map(params => states[JSON.stringify(params)] ?? initialState),
     [stableParamsList, states],

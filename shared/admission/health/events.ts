@@ -1,13 +1,6 @@
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import {
-  fieldsOf,
-  guessResourceName,
-  identityOf,
-  numberOf,
-  parseApiVersion,
-  stringOf,
-} from '#shared/kube/index.ts'
+import { fieldsOf, guessResourceName, identityOf, parseApiVersion, stringOf } from '#shared/kube/index.ts'
 import type { HealthEvent } from './types.ts'
 
 const maxEvents = 10
@@ -62,7 +55,6 @@ function readEvent(event: KubeObject): HealthEvent {
     type: stringOf(event.type),
     reason: stringOf(event.reason),
     message: messageOf(event).slice(0, 1000),
-    count: numberOf(series.count) ?? numberOf(event.count) ?? numberOf(event.deprecatedCount) ?? 1,
     at: Date.parse(timestamp) || 0,
   }
 }

@@ -80,7 +80,6 @@ export interface HealthEvent {
   readonly type: string
   readonly reason: string
   readonly message: string
-  readonly count: number
   /** Milliseconds since the epoch, or 0 if unknown. */
   readonly at: number
 }

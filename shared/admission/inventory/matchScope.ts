@@ -1,4 +1,3 @@
-import { describeResources } from '#shared/admission/model/format.ts'
 import { matchesNamespaceKind, type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 import {
   describeNamespaceSelector,
@@ -25,7 +24,6 @@ import { pluralize } from '#shared/text/index.ts'
 export interface MatchScope {
   /** For example `namespaces with team=shop; objects with app=web`. */
   readonly scopeSummary: string
-  readonly resourceSummary: string
   /** Matching existing namespaces, sorted. Null if unknown or if only cluster-scoped kinds match. */
   readonly namespaces: readonly string[] | null
   /** True if every existing namespace matches. */
@@ -92,10 +90,8 @@ export function computeScope(matchers: readonly Matcher[], cluster: ScopeContext
   const matching = identities.filter(item => namesPerMatcher.every(names => names.has(item.name)))
   const namespaces = isKnown ? matching.map(item => item.name).sort() : null
   const isAllNamespaces = isKnown && matching.length === identities.length
-  const rules = matchers.map(item => item.rules).filter(item => item.length > 0)
   const scope = {
     scopeSummary: describeSelectors(matchers, hasNamespacedKinds),
-    resourceSummary: rules.length === 0 ? 'nothing' : rules.map(describeResources).join(', limited to '),
     namespaces,
     isAllNamespaces,
     isNarrowed: matchers.some(item => !isEmptySelector(item.objectSelector) || item.matchConditions?.length),

@@ -69,7 +69,6 @@ export interface WebhookInventory {
   readonly sources: readonly SourceLoadState[]
   /** In calling order, mutating first. */
   readonly webhooks: readonly WebhookEntry[]
-  readonly configurationCount: number
   /** Existing namespaces, sorted. Null if they cannot be read. */
   readonly namespaces: readonly string[] | null
 }
@@ -122,7 +121,6 @@ export function* buildWebhookInventorySteps(inputs: WebhookInputs): Steps<Webhoo
       toSourceLoadState('Namespace', inputs.namespaces),
     ],
     webhooks,
-    configurationCount: configurations.length,
     namespaces: cluster.namespaces?.map(item => item.name).sort() ?? null,
   }
 }

@@ -1,4 +1,3 @@
-import { getOrCreate } from '#shared/async/index.ts'
 import { fieldsOf, type GroupVersionKind, type Resource } from '#shared/kube/index.ts'
 import type { AuthorizationLookup, Subject } from '#shared/rbac/request.ts'
 import { createAuthorizer, createResourceCheck } from '../libraries/authorizer.ts'
@@ -105,7 +104,11 @@ export function createActivation(input: AdmissionInput, getVariables: () => Valu
   return {
     resolve: name => {
       if (name === 'variables') return getVariables()
-      return getOrCreate(cache, name, () => resolveVariable(name, input))
+      const cached = cache.get(name)
+      if (cached !== undefined) return cached
+      const value = resolveVariable(name, input)
+      cache.set(name, value)
+      return value
     },
   }
 }

@@ -37,13 +37,7 @@ it.each([
   expect(explainSource(source).text).toBe(text)
 })
 
-it('reports the elements at which macros stopped, outermost first', () => {
-  const { elements, parts } = explainSource(
-    'object.containers.all(c, !has(c.ports) || c.ports.all(p, p < 100))',
-  )
-  expect(elements.map(({ macro, element }) => [macro, element.key])).toEqual([
-    ['all', 1n],
-    ['all', 1n],
-  ])
+it('shows the values at which nested macros stopped', () => {
+  const { parts } = explainSource('object.containers.all(c, !has(c.ports) || c.ports.all(p, p < 100))')
   expect(parts.map(({ value }) => value)).toContain(443n)
 })

@@ -1,7 +1,7 @@
 import { childrenOf, type Expr, operators } from '../syntax/ast.ts'
 import { describeValue } from '../values/describe.ts'
 import { CelError, ListValue, MapValue, OptionalValue, type Result, type Value } from '../values/value.ts'
-import type { NodeObservation, ObservedElement } from './frame.ts'
+import type { NodeObservation } from './frame.ts'
 
 type Trace = ReadonlyMap<number, NodeObservation>
 
@@ -14,22 +14,11 @@ export interface ExplainedPart {
   readonly value: Result
 }
 
-/** The element that determined a macro's result. */
-export interface DecidingElement {
-  /** The macro name, such as `all`. */
-  readonly macro: string
-  readonly start: number
-  readonly end: number
-  readonly element: ObservedElement
-}
-
 export interface Explanation {
   /** The source annotated with values, such as `object.spec.replicas (7) <= 5`. */
   readonly text: string
   /** In source order. */
   readonly parts: readonly ExplainedPart[]
-  /** Outermost macro first. */
-  readonly elements: readonly DecidingElement[]
 }
 
 /**
@@ -53,7 +42,7 @@ export function explain(
     text += `${source.slice(offset, end)} (${format(value, part)})`
     offset = end
   }
-  return { text: text + source.slice(offset), parts, elements: explainer.elements }
+  return { text: text + source.slice(offset), parts }
 }
 
 function formatResult(value: Result): string {
@@ -63,7 +52,6 @@ function formatResult(value: Result): string {
 class Explainer {
   /** Keyed by end offset, so that each position gets one annotation. */
   readonly parts = new Map<number, ExplainedPart>()
-  readonly elements: DecidingElement[] = []
   readonly #trace: Trace
 
   constructor(trace: Trace) {
@@ -175,10 +163,8 @@ class Explainer {
       (expr.macro === 'all' && observed?.lastValue === false) ||
       (expr.macro === 'exists' && observed?.lastValue === true)
     const bindsVariable = expr.macro === 'optMap' || expr.macro === 'optFlatMap' || expr.macro === 'sortBy'
-    if (stoppedEarly && observed?.element !== undefined) {
-      this.elements.push({ macro: expr.macro, start: expr.start, end: expr.end, element: observed.element })
-      this.visit(expr.step)
-    } else if (bindsVariable) this.visit(expr.result)
+    if (stoppedEarly && observed?.element !== undefined) this.visit(expr.step)
+    else if (bindsVariable) this.visit(expr.result)
     else if (observed === undefined || typeof observed.lastValue === 'boolean') this.visit(expr.range)
     else this.#annotate(expr, observed.lastValue)
   }

@@ -31,7 +31,6 @@ export function* parseStream(
   for (const { cursor, isPreamble } of splitSections(text)) {
     do {
       if (index >= manifestLimits.documents) throw new LimitError('documents')
-      problems.documentIndex = index
       const result = parseDocument(cursor, new NodeFactory(cursor, problems, budget, anchors))
       const hasParseError = result instanceof YamlSyntaxError
       if (hasParseError) {

@@ -41,7 +41,6 @@ import { EngineCounter } from './engineCounter.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
 
 const maxGroups = 100
-const mediaTypes = { csv: 'text/csv', json: 'application/json', sarif: 'application/sarif+json' }
 const appVersion = process.env.GATEHOUSE_VERSION ?? 'development'
 
 /** The number of findings that the worker sends per message. */
@@ -204,7 +203,7 @@ export class AuditRun {
     const report = { ...caveats, findings, totals }
     const formatter = { csv: formatAuditCsv, json: formatAuditJson }
     const text = format === 'sarif' ? formatAuditSarif(report, appVersion) : formatter[format](report)
-    return { name: `audit.${format}`, mediaType: mediaTypes[format], text }
+    return { name: `audit.${format}`, text }
   }
 
   #getClusterState(): ReturnType<ClusterStateStore['createTrackedState']> {

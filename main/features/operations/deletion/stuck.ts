@@ -2,16 +2,7 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
-import {
-  findCondition,
-  formatAge,
-  listAt,
-  numberAt,
-  ownValue,
-  textAt,
-  timeAt,
-  toRef,
-} from '#shared/kube/index.ts'
+import { findCondition, formatAge, listAt, numberAt, ownValue, textAt, toRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getDeletableKinds, listByGroupKind, listConsumers, listKind, usesPvc } from '../listing.ts'
 import { consequenceIfAny, createConsequence } from '../requests.ts'
@@ -25,8 +16,7 @@ export async function explainStuckDeletion(
   ctx: OperationContext,
   target: Target,
 ): Promise<StuckDeletion | null> {
-  const { deletionTimestamp } = target.object.metadata
-  if (deletionTimestamp === undefined) return null
+  if (target.object.metadata.deletionTimestamp === undefined) return null
   const inspector = new FinalizerInspector(ctx)
   const finalizerNames = finalizersOf(target.object)
   const finalizers = await mapConcurrent(finalizerNames, 2, async name => {
@@ -37,7 +27,7 @@ export async function explainStuckDeletion(
     ...((await blockerFinders[kindKey(ctx.info)]?.(ctx, target)) ?? []),
     ...(finalizerNames.includes('foregroundDeletion') ? await findDependentBlockers(ctx, target) : []),
   ]
-  return { since: timeAt(deletionTimestamp), finalizers, causes }
+  return { finalizers, causes }
 }
 
 const blockerFinders: Readonly<Record<string, typeof findPodBlockers>> = {

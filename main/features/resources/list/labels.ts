@@ -19,12 +19,7 @@ export async function fetchLabelSuggestions(
   const purpose = `list the labels of ${resource.resource}`
   const options = { limit: sampleSize, metadataOnly: true, purpose, signal }
   const page = await listObjects(contexts.get(context).session, resource, options)
-  const items = page.items.slice(0, sampleSize)
-  return {
-    labels: rankLabels(items),
-    sampleSize: items.length,
-    isComplete: page.continue === '',
-  }
+  return { labels: rankLabels(page.items.slice(0, sampleSize)) }
 }
 
 /** Returns the most frequent keys and values. Uses Maps because the keys are untrusted. */

@@ -41,7 +41,6 @@ export async function readHistory(request: HistoryRequest): Promise<UsageHistory
   return {
     times: timesSeconds.map(time => time * 1000),
     series: toUsageSeries(cpu, memory, timesSeconds),
-    omitted: Math.max(cpu.omitted, memory.omitted),
   }
 }
 

@@ -7,7 +7,6 @@ const maxPoints = 1000
 /** Maps each series name to its values, keyed by epoch seconds. */
 export interface Matrix {
   readonly series: ReadonlyMap<string, ReadonlyMap<number, number>>
-  readonly omitted: number // The number of series beyond `maxSeries`.
 }
 
 /**
@@ -33,7 +32,7 @@ export function parseMatrix(response: unknown, groupLabel: string): Matrix {
         points.set(Math.round(time), value)
     }
   }
-  return { series, omitted: Math.max(0, results.length - maxSeries) }
+  return { series }
 }
 
 function formatErrorSuffix(response: unknown): string {
