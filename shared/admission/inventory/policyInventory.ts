@@ -73,8 +73,6 @@ export interface PolicyInventory {
   readonly sources: readonly SourceLoadState[]
   readonly policies: readonly PolicyEntry[]
   readonly bindings: readonly BindingEntry[]
-  /** Existing namespaces, sorted. Null if they cannot be read. */
-  readonly namespaces: readonly string[] | null
 }
 
 export interface PolicySnapshot {
@@ -125,7 +123,6 @@ export function* buildPolicyInventorySteps(snapshot: PolicySnapshot): Steps<Poli
       createPolicyEntry(id, policy, bindingsByPolicy.get(id) ?? [], snapshot),
     ),
     bindings: bindingEntries,
-    namespaces: cluster.namespaces?.map(item => item.name).sort() ?? null,
   }
 }
 

@@ -4,6 +4,7 @@ import { printYaml } from '#shared/diff/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, StreamSource, UpdateOf, YamlCopyProgress } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
+import { withoutManagedFields } from '#shared/kube/index.ts'
 
 export type YamlParams = ParamsOf<Contract['tables.yaml']>
 
@@ -108,12 +109,6 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
 /** Replaces line breaks so that a context name cannot escape the comment. */
 function formatContextComment(contextName: string): string {
   return `# context: ${contextName.replace(/[\p{Cc}\u2028\u2029]/gu, ' ')}\n`
-}
-
-function withoutManagedFields(object: KubeObject): KubeObject {
-  if (object.metadata?.managedFields === undefined) return object
-  const { managedFields: _, ...metadata } = object.metadata
-  return { ...object, metadata }
 }
 
 function tooLargeError(context: ContextId): AppError {
