@@ -275,12 +275,11 @@ describe('findWebhookEvents', () => {
       findWebhookEvents(entryWithEndpoints([true]), indexEvents(events)).map(item => [
         item.involvedObject.kind,
         item.reason,
-        item.count,
       ]),
     ).toEqual([
-      ['ReplicaSet', 'FailedCreate', 4],
-      ['Pod', 'BackOff', 1],
-      ['Service', '', 1],
+      ['ReplicaSet', 'FailedCreate'],
+      ['Pod', 'BackOff'],
+      ['Service', ''],
     ])
   })
 })

@@ -162,13 +162,13 @@ describe("a binding's reach (the namespaces and resources it applies to)", () =>
   })
 
   it('is unknown if namespaces are unreadable', () => {
-    const { bindings, namespaces } = buildInventory({
+    const { bindings } = buildInventory({
       policyObjects: [policy('p')],
       bindingObjects: [binding('a', 'p')],
       namespaces: forbiddenList,
     })
     expect(bindings[0]?.matchScope?.currentSummary).toBe('namespaces unknown')
-    expect(namespaces).toBeNull()
+    expect(bindings[0]?.matchScope?.namespaces).toBeNull()
   })
 })
 
