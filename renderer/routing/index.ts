@@ -1,12 +1,5 @@
 /** Route parsing, URL formatting and navigation. */
-export {
-  type Address,
-  formatAddress,
-  getTabIdentity,
-  parseAddress,
-  urlFor,
-  withoutSecrets,
-} from './address.ts'
+export * from './address.ts'
 export type { AuditParams, PlaygroundParams } from './admissionParams.ts'
 export { type AdmissionQuery, defaultAdmissionQuery } from './admissionQuery.ts'
 export type { ComparedObject, CompareParams } from './compareParams.ts'
@@ -25,14 +18,7 @@ export {
   logTargetKey,
   logTimeFormats,
 } from './logParams.ts'
-export {
-  currentAddress,
-  getHistoryAvailability,
-  goBack,
-  navigate,
-  startNavigation,
-  useAddress,
-} from './navigation.ts'
+export * from './navigation.ts'
 export { ContextOpener, useContextOpener } from './opener.ts'
 
 export { type AccessParams, type NetworkParams, routes } from './routes.ts'

@@ -8,23 +8,10 @@ export { measureCommonEnds } from './align.ts'
 export { applyChanges } from './apply.ts'
 export { type Change, listChanges } from './changes.ts'
 export { compare, type DiffItem, type DiffNode } from './compare.ts'
-export {
-  compareObjects,
-  getIgnoreOptions,
-  type IgnoreOptions,
-  kindKey,
-  stripIgnoredFields,
-} from './comparison.ts'
+export * from './comparison.ts'
 export { type DefaultRule, getDefaultRules } from './defaults.ts'
 export { parseIgnorePath } from './ignore.ts'
-export {
-  type DiffRow,
-  type DiffSegment,
-  type DiffSide,
-  diffLines,
-  diffTexts,
-  foldUnchanged,
-} from './lines.ts'
+export * from './lines.ts'
 export { type MergeResult, mergeThreeWay } from './merge.ts'
 export {
   createMergeSchema,

@@ -28,18 +28,7 @@ export { formatPointer, parsePointer } from './pointer.ts'
 export { quantityToNumber } from './quantity.ts'
 export { isAllReady } from './readiness.ts'
 export { type ContextId, type ObjectRef, refKey, type Target, toObjectKey, toRef, toResource } from './ref.ts'
-export {
-  apiVersionOf,
-  type GroupVersion,
-  type GroupVersionKind,
-  kindError,
-  parseApiVersion,
-  parseResource,
-  type Resource,
-  type ResourceInfo,
-  resourceKey,
-  type SubresourceInfo,
-} from './resource.ts'
+export * from './resource.ts'
 export {
   type LabelSelector,
   type LabelSelectorObject,

@@ -13,14 +13,6 @@ export { missingKindState } from './loadState.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
 export { waitForSettled } from './settled.ts'
 export { createSources, mapSources, type SnapshotChecks, type Sources } from './sources.ts'
-export {
-  combineStreams,
-  mapStream,
-  perSession,
-  type StreamFactory,
-  shareStream,
-  streamChanges,
-  streamTask,
-} from './streamOperators.ts'
+export * from './streamOperators.ts'
 export { defineSummaryStore, SummaryStore } from './summaryStore.ts'
 export { type LiveQuery, WatchSet } from './watchSet.ts'

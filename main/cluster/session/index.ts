@@ -10,13 +10,7 @@ export { formatQuery } from './send.ts'
 export { openSession } from './session.ts'
 export { SignIns } from './signIns.ts'
 export { getSignatureOptions, trustExtraCas } from './trust.ts'
-export {
-  accessReviewRequest,
-  selfAccessReviewRequest,
-  selfReviewRequest,
-  selfRulesReviewRequest,
-  tokenRequest,
-} from './typed/index.ts'
+export * from './typed/index.ts'
 export type {
   ApiRequest,
   ApiResponse,

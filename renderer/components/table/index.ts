@@ -11,14 +11,7 @@ export { findActiveRowContainer, focusRows, rowKeyTargetProps } from './focus.ts
 export { LocalTable, type LocalTableProps } from './LocalTable.tsx'
 export { column, filterRows, type LocalRow } from './localRows.ts'
 export type { CellMetric, RowMetrics } from './metrics.ts'
-export {
-  ensurePeriod,
-  formatProgress,
-  getNotices,
-  getWatchStatus,
-  type Notice,
-  type SyncStatus,
-} from './phase.ts'
+export * from './phase.ts'
 export { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 export type { Sort } from './TableHead.tsx'
 export { useTable, type ViewParams } from './useTable.ts'
