@@ -6,22 +6,15 @@ import { describeCrds } from './crds.ts'
 import { defaultOf } from './normalize.ts'
 import { contentOf, type Part } from './part.ts'
 import { describeRbac } from './rbac.ts'
-
-export interface Description {
-  readonly summary: string
-  /** A hash of the changes, which stays the same if both clusters get the same unrelated update. */
-  readonly digest: string
-}
+import type { PartDifference } from './subject.ts'
 
 const maxPhrases = 3
 const maxValueLength = 32
 const actionFields = /^(validationActions|enforcementAction|validationFailureAction|failureAction)$/
 
-const cache = new WeakMap<Part, Description & { readonly reference: Part; readonly referenceName: string }>()
-
-export function describeParts(reference: Part, part: Part, referenceName: string): Description {
-  const cached = cache.get(part)
-  if (cached?.reference === reference && cached.referenceName === referenceName) return cached
+/** Returns one difference, or none if the parts are equal. */
+export function describeParts(reference: Part, part: Part, referenceName: string): readonly PartDifference[] {
+  if (reference.json === part.json) return []
   const [before, after] = [contentOf(reference), contentOf(part)]
   const changes = listChanges(compare(before, after))
   const { phrases, rest } = describeKind(part, before, after)
@@ -34,11 +27,15 @@ export function describeParts(reference: Part, part: Part, referenceName: string
   const summary = all.slice(0, maxPhrases).join(', ') + more || 'different content'
   // Fingerprints of secret values change with every start, so only their paths count.
   const digest = hashText(JSON.stringify([phrases, isMasked ? changes.map(({ path }) => path) : changes]))
-  cache.set(part, { summary, digest, reference, referenceName })
-  return { summary, digest }
+  return [{ summary, digest, reference, part }]
 }
 
-export function hasMaskedValues({ link: { kind, ref } }: Part): boolean {
+export function describeAbsence(reference: Part | null, part: Part | null, summary: string): PartDifference {
+  const content = part === null ? 'missing' : hasMaskedValues(part) ? 'extra' : hashText(part.json)
+  return { summary, digest: `${summary} ${content}`, reference, part }
+}
+
+function hasMaskedValues({ link: { kind, ref } }: Part): boolean {
   return kind === 'Secret' || (kind === 'HelmRelease' && ref === null)
 }
 

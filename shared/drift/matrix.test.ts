@@ -180,6 +180,24 @@ describe('effect', () => {
     ])
   })
 
+  it('reports a policy that no webhook runs', () => {
+    const webhooks = [{ name: 'validation.gatekeeper.sh' }]
+    const configuration = create(
+      'admissionregistration.k8s.io/v1',
+      'ValidatingWebhookConfiguration',
+      'gatekeeper',
+      { webhooks },
+    )
+    const objects = applyEdits(
+      { ...gatekeeper, configuration },
+      { 'template metadata creationTimestamp': '2026-01-01T00:00:00Z' },
+    )
+    expect(compare(objects, { configuration: undefined })).toEqual([
+      'x-gatekeeper: no webhook runs it here',
+      'gatekeeper: Missing',
+    ])
+  })
+
   it('compares default roles within a release, and cannot judge them across releases without managedFields', () => {
     const labels = { 'kubernetes.io/bootstrapping': 'rbac-defaults' }
     const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]

@@ -1,6 +1,6 @@
 import type { Steps } from '#shared/async/index.ts'
 import { apiVersionOf, type ContextId, compareNames, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
-import { type Comparison, getClusterPair } from './compare.ts'
+import { type Comparison, getRowComparer } from './compare.ts'
 import { hashText } from './describe.ts'
 import { contentOf, type Part } from './part.ts'
 import type { Profile } from './profile.ts'
@@ -40,9 +40,9 @@ export function* buildMatrix(
     }
     yield
   }
-  const pairs = others.flatMap(({ profile, expected }) =>
+  const comparers = others.flatMap(({ profile, expected }) =>
     reference
-      ? { pair: getClusterPair(reference.profile, profile, reference.name), expected: new Set(expected) }
+      ? { compare: getRowComparer(reference.profile, profile, reference.name), expected: new Set(expected) }
       : [],
   )
   const isLoading = columns.some(({ profile }) => profile.isLoading)
@@ -50,8 +50,8 @@ export function* buildMatrix(
   let sameCount = 0
   for (const [id, subject] of rows) {
     const cells: DriftCell[] = []
-    for (const { pair, expected } of pairs) {
-      cells.push(toCell(id, pair.compare(id, subject), expected))
+    for (const { compare, expected } of comparers) {
+      cells.push(toCell(id, compare(id, subject), expected))
       yield
     }
     const isSame = cells.every(cell => cell === sameCell)
@@ -107,10 +107,7 @@ export function getSides(id: string, reference: Column, { profile }: Column): re
   const [expected, actual] = [reference.profile.subjects.get(id), profile.subjects.get(id)]
   const example = expected ?? actual
   if (example === undefined) return []
-  const { state, differences } = getClusterPair(reference.profile, profile, reference.name).compare(
-    id,
-    example,
-  )
+  const { state, differences } = getRowComparer(reference.profile, profile, reference.name)(id, example)
   const pairs =
     state === 'same' ? [{ reference: expected?.part ?? null, part: actual?.part ?? null }] : differences
   return pairs.map(({ reference, part }) => ({

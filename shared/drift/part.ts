@@ -1,4 +1,3 @@
-import { LRUCache } from 'lru-cache'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import {
   compareNames,
@@ -16,25 +15,11 @@ export interface Part {
   readonly json: string
 }
 
-/** Clusters mostly have the same objects, so they share one copy of each text. The size is in characters. */
-const texts = new LRUCache<string, string>({ maxSize: 20_000_000, sizeCalculation: text => text.length })
-
-export function toSharedJson(content: Fields): string {
-  const text = toSortedJson(content)
-  const existing = texts.get(text)
-  if (existing === undefined) texts.set(text, text)
-  return existing ?? text
-}
-
-export function releaseSharedJson(): void {
-  texts.clear()
-}
-
 export function contentOf({ json }: Part): Fields {
   return fieldsOf(parseJsonExact(json))
 }
 
-const toSortedJson = (value: unknown): string => JSON.stringify(sortKeys(value, 0) ?? null)
+export const toSortedJson = (value: unknown): string => JSON.stringify(sortKeys(value, 0) ?? null)
 
 function sortKeys(value: unknown, depth: number): unknown {
   if (depth > maxJsonDepth) return null

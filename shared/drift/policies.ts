@@ -179,11 +179,11 @@ function toEngineSubject(
     const alternatives = webhooks
       .filter(webhook => isServedBy(policy, check, webhook))
       .map(({ namespaceSelector }) => toSelectorConditions('', namespaceSelector))
-    // Manifests and clusters without a running engine have no webhook, which is a row of its own.
     const reach: readonly NamespaceCondition[] =
       alternatives.length === 0 ? [] : [{ type: 'any', field: '', alternatives }]
     return { actions: check.actions, namespaces: [...conditions, ...reach] }
   })
+  const hasWebhook = policy.checks.some(check => webhooks.some(item => isServedBy(policy, check, item)))
   const exceptions = policy.exceptions.filter(
     ({ isEnabled, expiresAt }) =>
       isEnabled !== false && (expiresAt ?? Number.POSITIVE_INFINITY) > reader.source.now,
@@ -206,6 +206,7 @@ function toEngineSubject(
             ...readParameters(reader, part, findKyvernoQueries(reader, policy.object)),
           },
     scopes,
+    ...(policy.object.metadata.creationTimestamp && !policy.generated?.replacesWebhook && { hasWebhook }),
     settings: [...settings[policy.engine].parts, ...configurations.map(object => toPart({ object }))],
     scopeGap:
       constraintGap || settings[policy.engine].gap || (webhookLists.find(({ gap }) => gap)?.gap ?? ''),

@@ -15,11 +15,11 @@ import {
 import { toCatalogNamespace } from '#shared/policy/catalog/catalog.ts'
 import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import { normalizeCrd } from './crds.ts'
-import { type Part, toSharedJson } from './part.ts'
+import { type Part, toSortedJson } from './part.ts'
 import { admissionKinds, readAdmissionSubjects } from './policies.ts'
 import { isUneditedDefault, normalizeRole, normalizeRoleBinding } from './rbac.ts'
 import { crdKind, DriftReader, type DriftSource, helmKind } from './reader.ts'
-import { type Subject, subjectId } from './subject.ts'
+import { type Pair, type Subject, subjectId } from './subject.ts'
 
 export interface Profile {
   readonly isLoading: boolean
@@ -28,10 +28,17 @@ export interface Profile {
   /** The labels of each namespace. */
   readonly namespaces: ReadonlyMap<string, Part>
   readonly resolveNamespaces: ReturnType<typeof createNamespaceResolver>
+  /** The actions by namespace, for each list of scopes. Many policies have the same list. */
+  readonly actionCache: Map<string, ReadonlyMap<string, string> | null>
   /** What could not be read. */
   readonly gaps: readonly string[]
   /** Why an object of a kind may exist although it is not in `subjects`. Empty if it does not. */
   getGap(kind: GroupKind): string
+}
+
+export interface ClusterPair {
+  readonly profiles: Pair<Profile>
+  readonly referenceName: string
 }
 
 export const namespaceKind: GroupKind = { group: '', kind: 'Namespace' }
@@ -40,12 +47,8 @@ const rbacKinds = ['ClusterRole', 'ClusterRoleBinding'].map(kind => ({ group: rb
 
 /** The profile of a cluster that cannot be read at all. */
 export function createUnknownProfile(reason: string, isLoading = false): Profile {
-  const empty = {
-    subjects: new Map(),
-    namespaces: new Map(),
-    resolveNamespaces: createNamespaceResolver(null),
-  }
-  return { ...empty, isLoading, serverVersion: '', gaps: [reason], getGap: () => reason }
+  const empty = { subjects: new Map(), namespaces: new Map(), actionCache: new Map(), serverVersion: '' }
+  return { ...empty, isLoading, resolveNamespaces: () => null, gaps: [reason], getGap: () => reason }
 }
 
 export function isSameProfile(a: Profile, b: Profile): boolean {
@@ -67,7 +70,7 @@ export function reduceCrd(crd: KubeObject): KubeObject {
     apiVersion: `${crdKind.group}/v1`,
     kind: crdKind.kind,
     metadata,
-    json: toSharedJson(normalizeCrd(crd)),
+    json: toSortedJson(normalizeCrd(crd)),
   }
 }
 
@@ -127,6 +130,7 @@ export function* buildProfile(source: DriftSource): Steps<Profile> {
     subjects: new Map(yield* mapSteps(subjects, subject => [subjectId(subject.part), subject] as const)),
     namespaces: new Map(labels),
     resolveNamespaces: createNamespaceResolver(namespaces.map(toCatalogNamespace)),
+    actionCache: new Map(),
     gaps: [...new Set(reader.gaps.values())],
     getGap: kind => reader.getGap(kind),
   }

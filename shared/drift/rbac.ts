@@ -57,7 +57,7 @@ export function normalizeRoleBinding(binding: KubeObject): Fields {
 
 /**
  * Whether the API server created the object and nothing has edited its permissions. An edit moves the field to
- * another field manager than the one that set the label. Null if there are no managedFields to check.
+ * another field manager than the one that set the labels. Null if there are no managedFields to check.
  */
 export function isUneditedDefault(object: KubeObject): boolean | null {
   const { name, labels } = object.metadata
@@ -67,9 +67,7 @@ export function isUneditedDefault(object: KubeObject): boolean | null {
   const managers = listAt(object, 'metadata', 'managedFields').map(entry => at(entry, 'fieldsV1'))
   if (managers.length === 0) return null
   const field = object.roleRef ? 'subjects' : object.aggregationRule ? 'aggregationRule' : 'rules'
-  const [creator, ...others] = managers.filter(fields =>
-    at(fields, 'f:metadata', 'f:labels', `f:${defaultsLabel}`),
-  )
+  const [creator, ...others] = managers.filter(fields => at(fields, 'f:metadata', 'f:labels'))
   const owners = managers.filter(fields => at(fields, `f:${field}`))
   // A default role always has rules, but the default binding system:node has no subjects.
   return (

@@ -13,7 +13,7 @@ import {
   type ResourceInfo,
   toRef,
 } from '#shared/kube/index.ts'
-import { type Part, toSharedJson } from './part.ts'
+import { type Part, toSortedJson } from './part.ts'
 
 export type DriftQuery = GroupKind & Partial<ObjectQuery> & { readonly labelSelector?: string }
 
@@ -87,7 +87,7 @@ export class DriftReader {
     const content = normalize(object)
     const part = {
       link: { kind, namespace, name, ref: info ? toRef({ ...info, version }, namespace, name) : null },
-      json: typeof content === 'string' ? content : toSharedJson(content),
+      json: typeof content === 'string' ? content : toSortedJson(content),
     }
     // Discovery can add the kind while the source is being read, and the link is then incomplete.
     if (info !== undefined) cache.set(object, part)

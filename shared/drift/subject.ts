@@ -9,7 +9,24 @@ export interface RelatedParts {
   readonly gap: string
 }
 
-export type RelatedRole = 'binding' | 'constraint' | 'exception' | 'parameter' | 'namespace parameter'
+export const relatedRoles = [
+  'binding',
+  'constraint',
+  'exception',
+  'parameter',
+  'namespace parameter',
+] as const
+export type RelatedRole = (typeof relatedRoles)[number]
+
+export type Pair<Value> = readonly [reference: Value, other: Value]
+
+export interface PartDifference {
+  readonly summary: string
+  /** Identifies the difference. It stays the same if both clusters get the same unrelated update. */
+  readonly digest: string
+  readonly reference: Part | null
+  readonly part: Part | null
+}
 
 /** Where a policy or webhook applies. */
 export interface Scope {
@@ -26,6 +43,8 @@ export interface Subject {
   readonly scopes?: readonly Scope[]
   /** The engine's configuration and webhooks, which can narrow `scopes`. */
   readonly settings?: readonly Part[]
+  /** Whether a webhook calls the policy's engine. Not set for a manifest, as engines create their webhooks. */
+  readonly hasWebhook?: boolean
   /** Why `scopes` is unknown. */
   readonly scopeGap?: string
   /** Why the object itself could not be read. */

@@ -13,7 +13,6 @@ import {
 } from '#main/cluster/live/index.ts'
 import { backgroundSlicer, nameSelector } from '#main/cluster/watch/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { releaseSharedJson } from '#shared/drift/part.ts'
 import {
   buildProfile,
   createUnknownProfile,
@@ -57,7 +56,6 @@ export function createProfileStreams(
     const readReleases = deps.releaseReader(view)
     const maskedSecrets = new WeakMap<KubeObject, KubeObject>()
     view.register({ close: api.session.state.subscribe(view.onChange) })
-    view.register({ close: releaseSharedJson })
     view.register({ close: () => reducedCrds.clear() })
     let latest = { profile: createUnknownProfile('Loading…', true), revision: 0 }
     let lastDiscovery = api.discovery.get()
