@@ -8,14 +8,4 @@ export { parseIdTokenClaims } from './idToken.ts'
 export { createKubeconfig } from './kubeconfig.ts'
 export { isReadOnlyContext } from './list.ts'
 export { readOidcTokens, tokenUpdatesSettled, updateOidcTokens } from './oidcTokens.ts'
-export type {
-  Authentication,
-  ExecPlugin,
-  Impersonation,
-  ImpersonationOverride,
-  Kubeconfig,
-  OidcProvider,
-  OidcTokens,
-  ResolvedContext,
-  TlsMaterial,
-} from './types.ts'
+export type * from './types.ts'

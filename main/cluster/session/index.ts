@@ -11,15 +11,7 @@ export { openSession } from './session.ts'
 export { SignIns } from './signIns.ts'
 export { getSignatureOptions, trustExtraCas } from './trust.ts'
 export * from './typed/index.ts'
-export type {
-  ApiRequest,
-  ApiResponse,
-  ChannelRequest,
-  ChannelSocket,
-  ClusterSession,
-  OwnedSession,
-  SessionTarget,
-} from './types.ts'
+export type * from './types.ts'
 export {
   buildDryRunDeleteBody,
   dryRunDeleteBody,

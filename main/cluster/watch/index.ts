@@ -14,16 +14,6 @@ export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
 export { listRequest, nameSelector } from './target.ts'
 export { backgroundSlicer, TimeSlicer } from './timeSlicer.ts'
-export type {
-  ObjectWatch,
-  ReceivedColumn,
-  ReceivedItem,
-  SharedWatch,
-  StoreFactory,
-  Watches,
-  WatchFormat,
-  WatchStore,
-  WatchTarget,
-} from './types.ts'
+export type * from './types.ts'
 export { watchApiExtensions } from './watchApiExtensions.ts'
 export { createWatches } from './watches.ts'

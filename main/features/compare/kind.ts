@@ -1,5 +1,5 @@
-import { setImmediate } from 'node:timers/promises'
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
+import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import {
   compareObjects,
   createMergeSchema,
@@ -22,8 +22,6 @@ const maxBytes = 128_000_000
 const maxRows = 5000
 /** Maximum number of differing fields listed in a row. */
 const maxFields = 5
-/** How long to compare before yielding to the event loop. */
-const timeSliceMs = 10
 
 /** Compares all objects of a kind across two contexts. */
 export class KindComparisonRun extends ComparisonRun<KindComparison> {
@@ -103,15 +101,12 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
   ): Promise<void> {
     const rows: ObjectDifference[] = []
     const counts = { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 }
-    let sliceStart = performance.now()
     for (const key of [...new Set([...before.keys(), ...after.keys()])].sort()) {
       const row = this.#compareObject(before.get(key), after.get(key), schema)
       counts[row?.state ?? 'same']++
       if (row !== null && rows.length < maxRows) rows.push(row)
-      if (performance.now() - sliceStart < timeSliceMs) continue
-      await setImmediate()
+      if (backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
       if (this.signal.aborted) return
-      sliceStart = performance.now()
     }
     this.publish({ phase: 'done', counts, rows })
   }

@@ -1,13 +1,11 @@
-import { Section } from '#renderer/components/ui/index.ts'
+import { RadioGroup, Section } from '#renderer/components/ui/index.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
-import type { Settings } from '#shared/ipc/index.ts'
-import { RadioGroup } from './RadioGroup.tsx'
 
 const themes = [
   { id: 'system', label: 'System', detail: 'follows the operating system' },
-  { id: 'light', label: 'Light', detail: '' },
-  { id: 'dark', label: 'Dark', detail: '' },
+  { id: 'light', label: 'Light' },
+  { id: 'dark', label: 'Dark' },
 ] as const
 
 const densities = [
@@ -24,17 +22,19 @@ export function Appearance() {
       <Section title="Theme">
         <RadioGroup
           label="Theme"
+          isLabelHidden
           options={themes}
           value={settings.theme}
-          onChange={theme => saveSettings({ theme: theme as Settings['theme'] })}
+          onChange={theme => saveSettings({ theme })}
         />
       </Section>
       <Section title="Density">
         <RadioGroup
           label="Density"
+          isLabelHidden
           options={densities}
           value={settings.density}
-          onChange={density => saveSettings({ density: density as Settings['density'] })}
+          onChange={density => saveSettings({ density })}
         />
       </Section>
     </>

@@ -8,7 +8,7 @@ import { TableViewStream } from './frames.ts'
 import { fetchLabelSuggestions } from './labels.ts'
 import { createRowStoreFactory } from './rowStore.ts'
 import type { WatchMetric } from './viewMetrics.ts'
-import { YamlCopyStream } from './yaml.ts'
+import { copyYaml } from './yaml.ts'
 
 export function createTableHandlers(options: {
   readonly contexts: OpenContexts
@@ -30,7 +30,7 @@ export function createTableHandlers(options: {
   return {
     'tables.view': (params, notify) => new TableViewStream(params, viewOptions, notify),
     'tables.copy': (params, signal) => copyRows(params, viewOptions, signal),
-    'tables.yaml': (params, notify) => new YamlCopyStream(params, viewOptions, notify),
+    'tables.yaml': (params, notify) => copyYaml(params, viewOptions, notify),
     'tables.labels': (params, signal) => fetchLabelSuggestions(contexts, params, signal),
     'tables.access': ({ context, checks }, signal) =>
       Promise.all(

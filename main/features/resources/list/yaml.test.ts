@@ -3,7 +3,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { YamlCopyProgress } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
-import { YamlCopyStream, type YamlOptions } from './yaml.ts'
+import { copyYaml, type YamlOptions } from './yaml.ts'
 
 const pods = { group: '', version: 'v1', resource: 'pods' }
 const podRef = (name: string): ObjectRef => ({ resource: pods, namespace: 'shop', name })
@@ -34,7 +34,7 @@ async function collectUpdates(objects: readonly (readonly [string, string])[], o
   const updates: YamlCopyProgress[] = []
   const params = { objects: objects.map(([context, name]) => ({ context, ref: podRef(name) })) }
   await new Promise<void>(resolve => {
-    const stream = new YamlCopyStream(params, options, () => {
+    const stream = copyYaml(params, options, () => {
       const update = stream.nextValue()
       if (update === undefined) return
       updates.push(update)
@@ -149,7 +149,7 @@ test('stops fetching on close', async () => {
     return new Promise(() => undefined)
   })
   const objects = Array.from({ length: 50 }, (_, index) => ({ context: 'dev', ref: podRef(`p${index}`) }))
-  new YamlCopyStream({ objects }, options, () => undefined).close()
+  copyYaml({ objects }, options, () => undefined).close()
   await new Promise(resolve => setTimeout(resolve, 10))
   expect(requestCount).toBeLessThan(10)
 })

@@ -1,9 +1,8 @@
 import { useState } from 'react'
 import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
-import { Button, getPortalProps, Icon, TextField } from '#renderer/components/ui/index.ts'
+import { Button, getPortalProps, Icon, RadioGroup, TextField } from '#renderer/components/ui/index.ts'
 import styles from '../Logs.module.css'
 import type { FieldFilter } from '../useLogActions.ts'
-import { RadioGroup } from './RadioGroup.tsx'
 
 export interface TermChipProps {
   readonly term: FieldFilter

@@ -6,13 +6,13 @@ import {
   DropdownButton,
   getPortalProps,
   KeyHint,
+  RadioGroup,
   Section,
   TextField,
 } from '#renderer/components/ui/index.ts'
 import { type LogTimeFormat, logTimeFormats } from '#renderer/routing/index.ts'
 import styles from '../Logs.module.css'
 import type { LogViewerProps } from '../props.ts'
-import { RadioGroup } from './RadioGroup.tsx'
 
 const timeLabels: Readonly<Record<LogTimeFormat, string>> = {
   off: 'off',

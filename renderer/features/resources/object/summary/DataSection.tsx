@@ -1,7 +1,8 @@
 import { useState } from 'react'
 import { FilterField, KeyList, Section } from '#renderer/components/ui/index.ts'
+import { formatBytes } from '#shared/text/index.ts'
 import styles from '../Object.module.css'
-import { formatSize, tryDecodeBase64 } from './bytes.ts'
+import { tryDecodeBase64 } from './bytes.ts'
 import { DataValue } from './DataValue.tsx'
 import { type DataEntry, maskedSize } from './data.ts'
 
@@ -43,6 +44,6 @@ export function DataSection({ entries }: { readonly entries: readonly DataEntry[
 
 function formatEntrySize(entry: DataEntry): string {
   if (entry.type === 'masked') return maskedSize(entry.text)
-  if (entry.type === 'binary') return formatSize(tryDecodeBase64(entry.text)?.length ?? 0)
-  return formatSize(new TextEncoder().encode(entry.text).length)
+  if (entry.type === 'binary') return formatBytes(tryDecodeBase64(entry.text)?.length ?? 0)
+  return formatBytes(new TextEncoder().encode(entry.text).length)
 }

@@ -3,7 +3,7 @@ import { Banner, Button, Chip, CodeBlock, copyText, useAction } from '#renderer/
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
-import { decodePrintableText, formatHex, tryDecodeBase64 } from './bytes.ts'
+import { decodePrintableText, formatHexPreview, tryDecodeBase64 } from './bytes.ts'
 import { type DataEntry, maskedSize } from './data.ts'
 
 /** Shows a key's value as text, or as hex if it is binary. Secret values stay hidden until revealed. */
@@ -55,7 +55,9 @@ function Base64Value({ name, base64, children = null }: Base64ValueProps) {
   const bytes = tryDecodeBase64(base64)
   const text = bytes === null ? base64 : decodePrintableText(bytes)
   const content =
-    bytes !== null && text === null ? { text: formatHex(bytes), copyValue: base64 } : { text: text ?? '' }
+    bytes !== null && text === null
+      ? { text: formatHexPreview(bytes), copyValue: base64 }
+      : { text: text ?? '' }
   return (
     <Value name={name} {...content}>
       {bytes === null && <Chip tone="warning">invalid base64</Chip>}

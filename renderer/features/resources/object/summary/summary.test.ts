@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { decodePrintableText, formatHex, formatSize, tryDecodeBase64 } from './bytes.ts'
+import { decodePrintableText, formatHexPreview, tryDecodeBase64 } from './bytes.ts'
 import { getConditions } from './conditions.ts'
 import { getContainerFailures } from './containerFailures.ts'
 import { getDataEntries, maskedSize } from './data.ts'
@@ -34,19 +34,10 @@ describe('bytes', () => {
   })
 
   it('formats a hex dump with offsets and characters, up to a limit', () => {
-    expect(formatHex(new Uint8Array([0xfe, 0xff, 0, 65]))).toBe(
-      `00000000  fe ff 00 41${' '.repeat(36)}  ...A`,
+    expect(formatHexPreview(new Uint8Array([0xfe, 0xff, 0, 65]))).toBe(
+      `000000  fe ff 00 41${' '.repeat(36)}  ...A`,
     )
-    expect(formatHex(new Uint8Array(40), 16).split('\n')).toHaveLength(2)
-  })
-
-  it.each([
-    [1, '1 byte'],
-    [512, '512 bytes'],
-    [1536, '1.5 KiB'],
-    [3 * 1024 * 1024, '3.0 MiB'],
-  ])('formats %i as %s', (bytes, text) => {
-    expect(formatSize(bytes)).toBe(text)
+    expect(formatHexPreview(new Uint8Array(40), 16).split('\n')).toHaveLength(2)
   })
 })
 
