@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { formatDrift, listIncomplete } from '#shared/drift/export.ts'
-import { describeCell, isDrift, summarizeDrift } from '#shared/drift/table.ts'
+import { describeCell, hasDifference, isDrift, summarizeDrift } from '#shared/drift/table.ts'
 import type { DriftItem, DriftMatrix } from '#shared/drift/types.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { apiVersionOf } from '#shared/kube/index.ts'
@@ -20,7 +20,7 @@ const timeoutMs = 120_000
 
 export function addDrift(program: Command): void {
   addMultiSourceCommand(program, 'drift')
-    .description('compare the policies, webhooks, Pod Security, CRDs, Helm releases and RBAC of clusters')
+    .description('compare policies, webhooks, Pod Security, CRDs, Helm releases and cluster RBAC')
     .option('-n, --namespace <namespace>', 'skip objects in other namespaces (default: all)')
     .addOption(outputOption('text', 'json', 'csv', 'markdown'))
     .addHelpText(
@@ -61,7 +61,7 @@ async function printDrift(
 
 /** Rows that are only unknown are left to the `incomplete` lines, because a cluster that is down has hundreds. */
 function formatItems({ items }: DriftMatrix, names: readonly string[]): readonly string[] {
-  const known = items.filter(({ cells }) => cells.some(({ fingerprint }) => fingerprint !== ''))
+  const known = items.filter(({ cells }) => hasDifference(cells))
   const lines = known.flatMap(({ object: { kind, namespace, name }, cells }) => [
     '',
     `${kind} ${namespace && `${namespace}/`}${name}`,

@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import { waitForSettled } from '#main/cluster/live/index.ts'
-import type { ClusterTimeline } from '#shared/ipc/index.ts'
+import { type ClusterTimeline, timelineLimits } from '#shared/ipc/index.ts'
 import { parseAge } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
@@ -70,7 +70,7 @@ function formatText({ from, changes, gaps, incomplete }: ClusterTimeline): strin
     ...(rows.length === 0
       ? []
       : alignColumns(['TIME', 'NAMESPACE', 'OBJECT', 'FIELD MANAGER', 'CHANGE'], rows)),
-    'Deletions are recorded only for policies, webhooks, CRDs and RBAC.',
+    timelineLimits,
     ...gaps.map(gap => `Not watching from ${formatTime(gap.from)} to ${formatTime(gap.to)}`),
   ].join('\n')
 }

@@ -13,13 +13,7 @@ export { type DefaultRule, getDefaultRules } from './defaults.ts'
 export { parseIgnorePath } from './ignore.ts'
 export * from './lines.ts'
 export { type MergeResult, mergeThreeWay } from './merge.ts'
-export {
-  createMergeSchema,
-  dereference,
-  type MergeSchema,
-  type SchemaSet,
-  unknownSchema,
-} from './mergeSchema.ts'
+export * from './mergeSchema.ts'
 export { withoutServerFields, withoutServerMetadata } from './normalize.ts'
 export { pairItems } from './pairing.ts'
 export { unifiedDiff } from './unified.ts'

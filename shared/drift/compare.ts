@@ -44,7 +44,8 @@ function compareRow(pair: ClusterPair, id: string, { part: { link } }: Subject):
   if (expected !== undefined && actual !== undefined) return compareSubjects(pair, [expected, actual])
   const subject = expected ?? actual
   if (subject === undefined || subject.hasNoEffect) return same
-  const summary = expected ? 'Missing' : `Not in ${pair.referenceName}`
+  const absence = expected ? 'Missing' : `Not in ${pair.referenceName}`
+  const summary = subject.effect ? `${absence} (${subject.effect})` : absence
   const differences = [{ ...describeAbsence(expected?.part ?? null, actual?.part ?? null, ''), summary }]
   return ignoreDefaults(pair, [subject], { state: expected ? 'missing' : 'extra', differences })
 }

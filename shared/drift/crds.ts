@@ -124,9 +124,15 @@ export function describeCrds(
   const phrases = [
     ...[...expected.keys()].flatMap(name => (actual.has(name) ? [] : `lacks version ${name}`)),
     ...[...actual.keys()].flatMap(name => (expected.has(name) ? [] : `extra version ${name}`)),
-    paths.lacking.size > 0 ? `lacks ${pluralize(paths.lacking.size, 'field')}` : '',
-    paths.extra.size > 0 ? pluralize(paths.extra.size, 'extra field') : '',
-    paths.changed.size > 0 ? pluralize(paths.changed.size, 'field differs', 'fields differ') : '',
+    withExample(`lacks ${pluralize(paths.lacking.size, 'field')}`, [...paths.lacking]),
+    withExample(pluralize(paths.extra.size, 'extra field'), [...paths.extra]),
+    withExample(pluralize(paths.changed.size, 'field differs', 'fields differ'), [...paths.changed]),
   ]
   return { phrases: phrases.filter(Boolean), rest: [toRest(reference, expected), toRest(crd, actual)] }
+}
+
+/** Adds the first path to a phrase. Empty if there are no paths. */
+export function withExample(phrase: string, [first, ...others]: readonly string[]): string {
+  if (first === undefined) return ''
+  return `${phrase} (${first.replace(/^\./, '') || 'root'}${others.length > 0 ? ', …' : ''})`
 }

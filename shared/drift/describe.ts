@@ -2,7 +2,7 @@
 import { type Change, compare, listChanges } from '#shared/diff/index.ts'
 import { at, type Fields, formatPath, isScalar, textAt } from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
-import { describeCrds } from './crds.ts'
+import { describeCrds, withExample } from './crds.ts'
 import { defaultOf } from './normalize.ts'
 import { contentOf, type Part } from './part.ts'
 import { describeRbac } from './rbac.ts'
@@ -44,7 +44,7 @@ function describeKind({ link }: Part, reference: Fields, content: Fields): Retur
   if (link.ref?.resource.group === 'rbac.authorization.k8s.io') return describeRbac(reference, content)
   if (link.ref !== null) return { phrases: [], rest: [reference, content] }
   const [expected, actual] = [textAt(reference, 'version'), textAt(content, 'version')]
-  const valueCount = listChanges(compare(reference.values, content.values)).length
+  const paths = listChanges(compare(reference.values, content.values)).map(({ path }) => formatPath(path))
   const toRest = ({ chart, status, appVersion }: Fields): Fields => ({
     chart,
     status,
@@ -52,7 +52,7 @@ function describeKind({ link }: Part, reference: Fields, content: Fields): Retur
   })
   const phrases = [
     expected === actual ? '' : `chart ${actual}, reference ${expected}`,
-    valueCount === 0 ? '' : pluralize(valueCount, 'value differs', 'values differ'),
+    withExample(pluralize(paths.length, 'value differs', 'values differ'), paths),
   ]
   return { phrases: phrases.filter(Boolean), rest: [toRest(reference), toRest(content)] }
 }

@@ -198,6 +198,22 @@ describe('effect', () => {
     ])
   })
 
+  it('says what an extra role or binding grants', () => {
+    const rbac = 'rbac.authorization.k8s.io/v1'
+    const view = create(rbac, 'ClusterRole', 'view', {
+      aggregationRule: { clusterRoleSelectors: [{ matchLabels: { view: 'true' } }] },
+    })
+    const role = create(rbac, 'ClusterRole', 'all', {}, { labels: { view: 'true' } })
+    const binding = create(rbac, 'ClusterRoleBinding', 'ops', {
+      roleRef: { name: 'cluster-admin' },
+      subjects: [{ kind: 'Group', name: 'ops' }],
+    })
+    expect(compare({ view }, { role, binding })).toEqual([
+      'all: Not in staging (aggregated into view)',
+      'ops: Not in staging (binds Group ops to cluster-admin)',
+    ])
+  })
+
   it('compares default roles within a release, and cannot judge them across releases without managedFields', () => {
     const labels = { 'kubernetes.io/bootstrapping': 'rbac-defaults' }
     const rules = [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }]
@@ -242,7 +258,7 @@ it('keeps cluster content as text in exports, and lists what could not be read',
   const names = new Map(['staging', 'prod'].map(name => [name, name]))
   expect(formatDrift(matrix, names, 'csv', 0).split('\r\n')).toEqual([
     'Category,Kind,Namespace,Name,prod',
-    `RBAC,ClusterRole,,"'=1+1|<img>[a](b)",Missing`,
+    `Cluster RBAC,ClusterRole,,"'=1+1|<img>[a](b)",Missing`,
     'Incomplete,,,prod: Forbidden.,Unknown',
     '',
   ])

@@ -5,7 +5,7 @@ import { hashText } from './describe.ts'
 import { contentOf, type Part } from './part.ts'
 import type { Profile } from './profile.ts'
 import type { Subject } from './subject.ts'
-import { driftCategories } from './table.ts'
+import { driftCategories, hasDifference } from './table.ts'
 import type { DriftCell, DriftItem, DriftMatrix, DriftSides } from './types.ts'
 
 export interface Column {
@@ -57,12 +57,13 @@ export function* buildMatrix(
     const isSame = cells.every(cell => cell === sameCell)
     if (isSame) sameCount++
     // While a cluster loads, every row has an unknown cell.
-    if (isLoading ? cells.some(({ fingerprint }) => fingerprint !== '') : !isSame || includeSame)
+    if (isLoading ? hasDifference(cells) : !isSame || includeSame)
       items.push({ id, category: subject.category, object: subject.part.link, cells })
   }
   const order = Object.keys(driftCategories)
   items.sort(
     (a, b) =>
+      Number(hasDifference(b.cells)) - Number(hasDifference(a.cells)) ||
       order.indexOf(a.category) - order.indexOf(b.category) ||
       compareNames(a.object.name, b.object.name) ||
       compareNames(a.id, b.id),

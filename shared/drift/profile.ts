@@ -1,4 +1,6 @@
 /** Reads everything that drift compares in one cluster. */
+
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { readSelector, selectorMatches } from '#shared/admission/model/selectors.ts'
 import { formatLevel, labelPrefix, readPolicy } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import { mapSteps, type Steps } from '#shared/async/index.ts'
@@ -17,7 +19,7 @@ import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import { normalizeCrd } from './crds.ts'
 import { type Part, toSortedJson } from './part.ts'
 import { admissionKinds, readAdmissionSubjects } from './policies.ts'
-import { isUneditedDefault, normalizeRole, normalizeRoleBinding } from './rbac.ts'
+import { isUneditedDefault, listSubjects, normalizeRole, normalizeRoleBinding } from './rbac.ts'
 import { crdKind, DriftReader, type DriftSource, helmKind } from './reader.ts'
 import { type Pair, type Subject, subjectId } from './subject.ts'
 
@@ -86,7 +88,9 @@ function toPodSecurityLabels(namespace: KubeObject): Fields {
       policy[mode].level !== 'privileged' ||
       textAt(namespace, 'metadata', 'labels', labelPrefix + mode) !== '',
   )
-  return Object.fromEntries(modes.map(mode => [mode, formatLevel(policy[mode]).replace(/:latest$/, '')]))
+  // The warn mode follows enforce by default.
+  const listed = modes.filter(mode => mode !== 'warn' || !isEqual(policy.warn, policy.enforce))
+  return Object.fromEntries(listed.map(mode => [mode, formatLevel(policy[mode]).replace(/:latest$/, '')]))
 }
 
 export function* buildProfile(source: DriftSource): Steps<Profile> {
@@ -153,6 +157,7 @@ function* readRbacSubjects(reader: DriftReader): Steps<readonly Subject[]> {
       category: 'rbac',
       part: reader.toPart(role, normalizeRole),
       isReleaseDefault: isUneditedDefault(role),
+      effect: aggregators.map(entry => `aggregated into ${entry.role.metadata.name}`).join(', '),
       aggregation: {
         roles: aggregators.map(entry => subjectId(reader.toPart(entry.role, normalizeRole))),
         labels: reader.toPart(role, toLabels),
@@ -166,6 +171,7 @@ function* readRbacSubjects(reader: DriftReader): Steps<readonly Subject[]> {
       category: 'rbac',
       part: reader.toPart(binding, normalizeRoleBinding),
       isReleaseDefault: isUneditedDefault(binding),
+      effect: `binds ${formatNameList(listSubjects(binding), 2) || 'no subjects'} to ${textAt(binding, 'roleRef', 'name')}`,
     }),
   )
   return [...roleSubjects, ...bindingSubjects]

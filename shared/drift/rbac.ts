@@ -123,7 +123,7 @@ function listPermissions({ rules }: Fields): readonly string[] {
   })
 }
 
-function listSubjects(binding: Fields): readonly string[] {
+export function listSubjects(binding: Fields): readonly string[] {
   return listAt(binding, 'subjects').map(
     subject =>
       `${textAt(subject, 'kind')} ${[textAt(subject, 'namespace'), textAt(subject, 'name')].filter(Boolean).join('/')}`,

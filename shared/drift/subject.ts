@@ -39,6 +39,8 @@ export interface Scope {
 export interface Subject {
   readonly category: DriftCategory
   readonly part: Part
+  /** What the object grants, for a cluster that lacks it, such as `aggregated into view`. */
+  readonly effect?: string
   readonly related?: Partial<Record<RelatedRole, RelatedParts>>
   readonly scopes?: readonly Scope[]
   /** The engine's configuration and webhooks, which can narrow `scopes`. */

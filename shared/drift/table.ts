@@ -8,13 +8,16 @@ export const driftCategories: Readonly<Record<DriftCategory, string>> = {
   podSecurity: 'Pod Security',
   crd: 'CRDs',
   helm: 'Helm releases',
-  rbac: 'RBAC',
+  rbac: 'Cluster RBAC',
 }
 
 /** True for a difference that the user has not marked as expected. */
 export function isDrift({ state, isExpected }: DriftCell): boolean {
   return state !== 'same' && state !== 'unknown' && !isExpected
 }
+
+/** True if any cell is known to differ, even as expected. */
+export const hasDifference = (cells: readonly DriftCell[]): boolean => cells.some(cell => cell.fingerprint)
 
 export function describeCell({ state, differences, isExpected }: DriftCell): string {
   const details = differences.map(({ summary }) => summary).join('; ')

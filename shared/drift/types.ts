@@ -35,7 +35,7 @@ export interface DriftItem {
 
 export interface DriftMatrix {
   readonly isLoading: boolean
-  /** Sorted by category and name. */
+  /** Rows with a difference come first, then by category and name. */
   readonly items: readonly DriftItem[]
   /** The number of objects that are the same in every cluster. */
   readonly sameCount: number

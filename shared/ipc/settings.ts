@@ -74,7 +74,7 @@ export const settingsSchema = z.strictObject({
   clusterGroups: z.array(z.strictObject({ name: z.string().min(1).max(100), contexts: z.array(z.string()) })),
   /** The `fingerprint` of each drift cell that the user marked as expected, by context ID. */
   expectedDrift: z.record(z.string(), z.array(z.string())),
-  /** Whether earlier versions of policies, webhooks, CRDs and RBAC are kept on disk for the Timeline. */
+  /** Whether earlier versions of policies, webhooks, CRDs, RBAC and namespaces are kept on disk for the Timeline. */
   recordTimeline: z.boolean(),
   /** Column visibility and pixel widths by kind, e.g. `apps/deployments`. */
   lists: z.record(

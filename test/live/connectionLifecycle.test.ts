@@ -320,8 +320,8 @@ it('reconnects many contexts after the process is suspended, with a bounded numb
     .toEqual([])
   const requests = sumRequests((await proxy.stats()).requests) - requestsBefore
   // Each view needs a watch and a resourceVersion check, and each session a few requests. Allow for a retry.
-  // The timeline watches 11 kinds in each context, including the one that was already open.
-  const recordedWatchCount = 11 * (extraContextCount + 1)
+  // The timeline watches 12 kinds in each context, including the one that was already open.
+  const recordedWatchCount = 12 * (extraContextCount + 1)
   const maxRequests = (openViews.length + recordedWatchCount + 4 * extraContextCount) * 4
   reportFigure('life.herd.requests', requests, 'requests', `<= ${maxRequests}`)
   expect(requests).toBeLessThanOrEqual(maxRequests)

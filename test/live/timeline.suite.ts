@@ -63,6 +63,15 @@ spec:
   template: { metadata: { labels: { app: db } }, spec: { containers: [{ name: db, image: "db:1" }] } }
 `
 
+const unsizedDeployment = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: unsized, namespace: timeline }
+spec:
+  selector: { matchLabels: { app: unsized } }
+  template: { metadata: { labels: { app: unsized } }, spec: { containers: [{ name: app, image: "app:1" }] } }
+`
+
 async function kubectl(command: string): Promise<void> {
   const { code, stderr } = await sharedCluster().kubectl(['-n', 'timeline', ...command.split(' ')])
   expect(code, stderr).toBe(0)
@@ -116,6 +125,8 @@ async function createObjects(): Promise<void> {
   await kubectl('create namespace timeline')
   await apply(manifest)
   for (const name of ['web', 'api', 'worker']) await kubectl(`create deployment ${name} --image=${name}:1`)
+  // Server-side apply leaves the default size without a field manager.
+  await sharedCluster().apply(unsizedDeployment)
   await kubectl('create secret generic token --from-literal=key=first-secret')
   await kubectl('create clusterrole timeline --verb=get --resource=pods')
   await kubectl('create rolebinding reader --clusterrole=view --user=ada')
@@ -129,6 +140,7 @@ async function changeObjects(): Promise<void> {
   await kubectl('set image deployment/web web=web:2')
   await kubectl('rollout restart deployment/api')
   await kubectl('scale deployment/worker --replicas=3')
+  await kubectl('scale deployment/unsized --replicas=0')
   await kubectl('set image statefulset/db db=db:2')
   await kubectl('expose deployment web --port=80')
   await kubectl('label namespace timeline tier=gold')
@@ -153,6 +165,8 @@ const expectedRows = [
   'Deployment/web kubectl-create: Created. Rolled out web:1',
   'Deployment/api kubectl-create: Created. Rolled out api:1',
   'Deployment/worker kubectl-create: Created. Rolled out worker:1',
+  'Deployment/unsized test: Created. Rolled out app:1',
+  'Deployment/unsized null: Scaled to 0 replicas',
   'Secret/token kubectl-create: Created',
   'ClusterRole/timeline kubectl-create: Created',
   'RoleBinding/reader kubectl-create: Created',
@@ -164,7 +178,7 @@ const expectedRows = [
   'Deployment/worker kubectl: Scaled to 3 replicas',
   'StatefulSet/db kubectl-set: Rolled out db:2',
   'Service/web kubectl-expose: Created',
-  'Namespace/timeline kubectl-label: Updated metadata.labels.tier',
+  'Namespace/timeline kubectl-label: metadata.labels.tier added',
   'Pod/shell kubectl-annotate: Updated metadata.annotations.note',
   'Secret/token kubectl-patch: Updated data.key',
   'Node/node-2 kubectl: Cordoned',
@@ -176,6 +190,7 @@ const expectedRows = [
   'ValidatingWebhookConfiguration/timeline null: Deleted',
   'ClusterRole/timeline kubectl-patch: rules changed',
   'CustomResourceDefinition/mice.timeline.test kubectl-patch: spec.names.shortNames added',
+  'Namespace/timeline null: metadata.labels.tier removed',
   'HelmRelease/app helm: Deployed revision 3',
 ]
 
@@ -202,6 +217,7 @@ it.skipIf(!hasHelm)('lists each change once, whether Gatehouse was open or close
     'patch clusterrole timeline --type=json -p [{"op":"add","path":"/rules/0/verbs/-","value":"list"}]',
   )
   await kubectl('patch crd mice.timeline.test --type=merge -p {"spec":{"names":{"shortNames":["mo"]}}}')
+  await kubectl('label namespace timeline tier-')
   await helm('rollback app 1')
 
   const { changes, gaps } = await readTimeline()
@@ -216,7 +232,7 @@ it.skipIf(!hasHelm)('lists each change once, whether Gatehouse was open or close
   })
   expect(find('web:2')?.related).toMatchObject([{ kind: 'ReplicaSet' }])
   expect(find('reader null')?.earliest).toBeNull()
-  expect(Date.parse(find('timeline null')?.earliest ?? '')).toBeLessThanOrEqual(closedAt)
+  expect(Date.parse(find('Configuration/timeline null')?.earliest ?? '')).toBeLessThanOrEqual(closedAt)
   expect(gaps.some(({ from, to }) => Date.parse(from) <= closedAt && Date.parse(to) > closedAt)).toBe(true)
 
   const inNamespace = await readTimeline(['-n', 'timeline'])

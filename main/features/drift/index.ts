@@ -29,7 +29,7 @@ export function createDriftHandlers(deps: DriftDependencies): HandlersOf<'drift'
     streamTask(notify, async (signal, publish) => {
       let changed = Promise.withResolvers<void>()
       const onChange = (): void => changed.resolve()
-      const profiles = new ProfileSet(deps.contexts, deps.clock, openProfile, onChange)
+      const profiles = new ProfileSet({ ...deps, open: openProfile }, onChange)
       let { expectedDrift } = deps.settings.value.get()
       const subscriptions = [
         deps.contexts.sessions.subscribe(onChange),

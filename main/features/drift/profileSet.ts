@@ -1,15 +1,19 @@
-import type { ApiClient, Contexts } from '#main/cluster/api/index.ts'
+import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import type { StreamFactory } from '#main/cluster/live/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { createUnknownProfile, type Profile } from '#shared/drift/profile.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
-type ProfileStreams = StreamFactory<unknown, { readonly profile: Profile }>
+interface Dependencies {
+  readonly contexts: OpenContexts
+  readonly clock: Clock
+  readonly open: StreamFactory<unknown, { readonly profile: Profile }>
+}
 
 interface Entry {
   readonly api: ApiClient
-  readonly stream: ReturnType<ProfileStreams>
+  readonly stream: ReturnType<Dependencies['open']>
   /** Null once the cluster no longer counts toward `maxLoading`. */
   timer: Timer | null
   profile: Profile
@@ -24,15 +28,11 @@ const loading = createUnknownProfile('Loading…', true)
 /** The profiles of one comparison. It follows contexts as they close and open again, but never opens one. */
 export class ProfileSet {
   readonly #entries = new Map<ContextId, Entry>()
-  readonly #deps: {
-    readonly contexts: Pick<Contexts, 'get'>
-    readonly clock: Clock
-    readonly open: ProfileStreams
-  }
+  readonly #deps: Dependencies
   readonly #onChange: () => void
 
-  constructor(contexts: Pick<Contexts, 'get'>, clock: Clock, open: ProfileStreams, onChange: () => void) {
-    this.#deps = { contexts, clock, open }
+  constructor(deps: Dependencies, onChange: () => void) {
+    this.#deps = deps
     this.#onChange = onChange
   }
 

@@ -1,5 +1,5 @@
 /** One report for one or more clusters, built from the streams of the other features. */
-import type { OpenContexts } from '#main/cluster/api/index.ts'
+import type { Contexts } from '#main/cluster/api/index.ts'
 import { streamTask, waitForSettled } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import { type Clock, mapConcurrent } from '#shared/async/index.ts'
@@ -14,7 +14,7 @@ import { maxRows, type Read, type Section, sections, type Views } from './sectio
 
 interface ReportDependencies {
   readonly views: Views
-  readonly contexts: OpenContexts
+  readonly contexts: Pick<Contexts, 'get' | 'sessions'>
   readonly clock: Clock
   getContextEntry(context: ContextId): ContextEntry | null
 }
@@ -69,22 +69,22 @@ async function runSection(views: Views, readSection: SectionReader, signal: Abor
 }
 
 async function buildReport(
-  { contexts: openContexts, getContextEntry }: ReportDependencies,
+  deps: ReportDependencies,
   contexts: readonly ContextId[],
   time: string,
   run: (readSection: SectionReader) => Promise<Section>,
 ): Promise<{ readonly blocks: readonly Block[]; readonly incomplete: readonly string[] }> {
-  const names = new Map(contexts.map(context => [context, getContextEntry(context)?.label ?? context]))
+  const names = new Map(contexts.map(context => [context, deps.getContextEntry(context)?.label ?? context]))
   const clusters = await mapConcurrent([...names], 2, async ([context, name]) => {
     const results = await mapConcurrent(Object.entries(sections), 2, async ([title, readSection]) => {
       const section = await run(async read => {
-        const { phase, reason } = openContexts.get(context).session.state.get()
+        const { phase, reason } = deps.contexts.get(context).session.state.get()
         if (phase === 'ready' || reason === undefined) return readSection(read, context)
         return { count: 0, rows: [], gaps: [reason.message], notes: [] }
       })
       return { ...section, title }
     })
-    return { name, results, entry: getContextEntry(context) }
+    return { name, results, source: describeSource(deps, context) }
   })
   const drift = names.size < 2 ? null : await run(read => readDrift(read, names))
   const gaps = clusters.flatMap(({ name, results }) =>
@@ -97,13 +97,21 @@ async function buildReport(
     { type: 'p', text: `Created at ${time} UTC.${incomplete.length > 0 ? incompleteNote : ''}` },
     { type: 'table', rows: [['Cluster', ...Object.keys(sections)], ...summary] },
     ...(drift === null ? [] : toBlocks('h2', `Drift from ${clusters[0]?.name}`, drift)),
-    ...clusters.flatMap(({ name, results, entry }): Block[] => [
+    ...clusters.flatMap(({ name, results, source }): Block[] => [
       { type: 'h2', text: name },
-      { type: 'p', text: `${entry?.origin === 'snapshot' ? 'Snapshot' : 'Context'}: ${entry?.name ?? name}` },
+      { type: 'p', text: source },
       ...results.flatMap(item => toBlocks('h3', `${item.title}: ${formatCount(item)}`, item)),
     ]),
   ]
   return { blocks, incomplete }
+}
+
+function describeSource({ contexts, getContextEntry }: ReportDependencies, context: ContextId): string {
+  const { origin, name = context, server = 'unknown' } = getContextEntry(context) ?? {}
+  if (origin === 'snapshot') return `Snapshot: ${name}`
+  const { serverVersion = 'unknown', userName = 'unknown' } =
+    contexts.sessions.get().find(state => state.context === context) ?? {}
+  return `Context: ${name}. Server: ${server}. Version: ${serverVersion}. User: ${userName}.`
 }
 
 async function readDrift(read: Read, names: ReadonlyMap<ContextId, string>): Promise<Section> {

@@ -75,7 +75,9 @@ function describeCoverage(policy: CatalogPolicy, { namespaces }: PolicyCatalog):
   const groups = Map.groupBy(namespaces, namespace => computeCoverage(policy, namespace).state)
   const parts = [...groups].map(([state, members]) => {
     const names = members.map(({ name }) => name)
-    return `${coverageLabels[state]}: ${groups.size === 1 ? 'all namespaces' : formatNameList(names, 5)}`
+    // A namespace without this level's label can have another level, or the cluster's default.
+    const label = policy.engine === 'Pod Security' && state === 'exempt' ? 'Not set' : coverageLabels[state]
+    return `${label}: ${groups.size === 1 ? 'all namespaces' : formatNameList(names, 5)}`
   })
   return parts.sort().join('. ')
 }

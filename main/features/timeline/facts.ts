@@ -95,12 +95,20 @@ function readMetadata(item: kube.KubeObject, object: LinkedObject, options: Read
     : !isOwned && kind !== 'Node' && (writes.length === 0 ? !isDefaultAccount : writes.some(isListed))
   if (isCreationListed || (kind === 'Node' && writes.some(({ manager }) => manager === 'kubelet')))
     add(createdAt(item), 'created', 'Created', { manager: creation?.manager ?? '', trigger: 'creation' })
+  const replicas = numberAt(item, 'spec', 'replicas')
+  const scaled = `Scaled to ${pluralize(replicas ?? 0, 'replica')}`
+  // If no manager owns the field, scaling adds no entry, and only its event shows it.
+  if (
+    kind === 'Deployment' &&
+    replicas !== null &&
+    !writes.some(write => write.fields.includes('spec.replicas'))
+  )
+    add(0, 'updated', scaled, { replicas })
   for (const { manager, time, ...write } of writes.filter(other => other !== creation && isListed(other))) {
     const fields = write.fields.filter(field => !bookkeepingPattern.test(field))
-    const replicas = numberAt(item, 'spec', 'replicas')
     const trigger = fields.some(field => field.startsWith('spec.template')) ? 'template' : undefined
     if (time === 0 && replicas !== null && fields.join() === 'spec.replicas')
-      add(0, 'updated', `Scaled to ${pluralize(replicas, 'replica')}`, { manager, replicas })
+      add(0, 'updated', scaled, { manager, replicas })
     else if (fields.length === 1 && fields.join().endsWith('/restartedAt"]'))
       add(time, 'updated', 'Restarted', { manager, trigger: 'restart' })
     else if (fields.length > 0) add(time, 'updated', describeUpdate(fields), { manager, trigger })

@@ -16,9 +16,10 @@ export function foldFacts(facts: readonly Fact[]): readonly Fact[] {
   )
   const rows = [...byObject.values()].flatMap(own => [...foldRollouts(own), ...findScaling(own)])
   // The objects that Helm wrote are listed under the revision that wrote them.
-  const byRevision = Map.groupBy(rows, ({ release = '', time, manager, type }) => {
+  const byRevision = Map.groupBy(rows, ({ release = '', time, manager, type, source }) => {
     const revision = byObject.get(release)?.findLast(other => isWithin(time, other.time, rolloutMs))
-    return type !== 'deleted' && ['', revision?.manager].includes(manager) ? revision : undefined
+    const isByHelm = manager === revision?.manager || (manager === '' && source !== 'event')
+    return type !== 'deleted' && isByHelm ? revision : undefined
   })
   return (byRevision.get(undefined) ?? []).map(row => {
     const objects = byRevision.get(row)?.map(({ object }) => [keyOf(object), object] as const)

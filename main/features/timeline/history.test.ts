@@ -66,6 +66,13 @@ describe('comparison', () => {
     ])
   })
 
+  it('names no field manager if several have written since the last version', () => {
+    const managedFields = ['a', 'b'].map(manager => ({ manager, time: new Date(start + 5000).toISOString() }))
+    record(0, [policy(1, { a: 1 })])
+    record(10, [policy(2, { a: 2 }, { managedFields })])
+    expect(readIndex(folder).changes).toMatchObject([{ summary: 'spec.a: 1 → 2', manager: '' }])
+  })
+
   it('reports a replaced object as deleted and created', () => {
     record(0, [policy(1, {})])
     record(1, [policy(1, {}, { uid: '2' })])

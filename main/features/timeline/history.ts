@@ -136,13 +136,13 @@ function compareVersions(folder: string, before?: Entry, after?: SavedObject): r
     // With the same fingerprint, the content differs only by API version or by the defaults of a new release.
     if (versions[0] === versions[1] || after.entry.fingerprint === before.fingerprint) return []
     // A write that only removes fields adds no entry.
-    const [time, ...words] =
-      after.entry.writes.findLast(write => !before.writes.includes(write))?.split(' ') ?? []
+    const writes = after.entry.writes.filter(write => !before.writes.includes(write))
+    const [time, ...words] = writes.at(-1)?.split(' ') ?? []
+    // After several writes, it is unknown which of them made each change. Each one has a row of its own.
+    const manager = writes.length === 1 ? words.join(' ') : ''
     const [old, current] = versions.map(id => tryParseJsonExact(readVersion(folder, id) ?? ''))
     const summary = old && current ? describeDifferences(old, current) : 'Updated'
-    return summary
-      ? [{ type: 'updated', time: Number(time ?? 0), manager: words.join(' '), summary, versions }]
-      : []
+    return summary ? [{ type: 'updated', time: Number(time ?? 0), manager, summary, versions }] : []
   }
   const changes: Difference[] = []
   if (before)

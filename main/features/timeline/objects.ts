@@ -48,5 +48,6 @@ export function readWrites(object: KubeObject): readonly Write[] {
 
 /** Undefined if the creator has written again since. The two times can fall in different seconds. */
 export function findCreation(object: KubeObject, writes: readonly Write[]): Write | undefined {
-  return writes.find(({ time }) => Math.abs(time - createdAt(object)) <= 1000)
+  const creators = writes.filter(({ manager }) => !/^kubectl-(label|annotate|patch|edit|set)$/.test(manager))
+  return creators.find(({ time }) => Math.abs(time - createdAt(object)) <= 1000)
 }

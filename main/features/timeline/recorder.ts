@@ -19,7 +19,7 @@ interface RecorderOptions extends Cluster {
 }
 
 const recordedPattern =
-  /^((admissionregistration|apiextensions|rbac\.authorization)\.k8s\.io|policies\.kyverno\.io|(templates|constraints|mutations|config|expansion)\.gatekeeper\.sh)\/|^kyverno\.io\/.*Policy(Exception)?$/
+  /^((admissionregistration|apiextensions|rbac\.authorization)\.k8s\.io|policies\.kyverno\.io|(templates|constraints|mutations|config|expansion)\.gatekeeper\.sh)\/|^kyverno\.io\/.*Policy(Exception)?$|^\/Namespace$/
 const tickMs = 1000
 const idleMs = 5000
 const maxRetryMs = 120_000

@@ -78,7 +78,10 @@ export function DriftView({ params, onOpen }: DriftViewProps): ReactNode {
           placeholder="none"
           options={options.filter(({ id }) => id !== reference)}
           selected={others}
-          onChange={ids => update({ reference, group: '', contexts: ids.length > 0 ? ids : [reference] })}
+          onChange={ids => {
+            update({ reference, group: '', contexts: ids.length > 0 ? ids : [reference] })
+            onOpen(ids.filter(id => !chosen.includes(id) && !openIds.includes(id)))
+          }}
         />
         {canCompare && <DriftExport contexts={chosen.slice(0, maxContexts)} />}
       </div>

@@ -4,7 +4,12 @@ import { column, filterRows, type LocalRow, LocalTable } from '#renderer/compone
 import { EmptyState, formatDuration, SplitPane } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import type { ClusterTimeline, TimelineChange, TimeSpan } from '#shared/ipc/index.ts'
+import {
+  type ClusterTimeline,
+  type TimelineChange,
+  type TimeSpan,
+  timelineLimits,
+} from '#shared/ipc/index.ts'
 import { ChangeDetail } from './ChangeDetail.tsx'
 
 const columns = [
@@ -29,8 +34,9 @@ export function ChangeList(
     const title = incomplete.length > 0 ? 'No changes in what could be read' : 'No changes found'
     const gapMs = gaps.reduce((sum, { from, to }) => sum + to - from, 0)
     const gap = gapMs > 0 ? `${describeGap(gapMs)}, so changes may be missing.` : ''
-    const note = 'Deletions are recorded only for policies, webhooks, CRDs and RBAC.'
-    return <EmptyState title={title} detail={`${gap} ${note} Try a longer time or other filters.`} />
+    return (
+      <EmptyState title={title} detail={`${gap} ${timelineLimits} Try a longer time or other filters.`} />
+    )
   }
   const table = (
     <LocalTable

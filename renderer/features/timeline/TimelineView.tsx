@@ -8,8 +8,9 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { StatusNote } from '#renderer/components/view/StatusNote.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
-import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
+import { useIsViewActive, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
+import { timelineLimits } from '#shared/ipc/index.ts'
 import { parseAge } from '#shared/kube/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 
@@ -29,7 +30,11 @@ export function TimelineView(props: ContextProps & Readonly<Record<'since' | 'pr
   const objects = problem && [problem.responsibleObject, ...problem.chain, ...problem.affected].map(objectKey)
   const until = problem?.since ? problem.since + problemToleranceMs : undefined
   const params = { context, durationMs: parseAge(range) ?? 0, namespace, refreshCount, objects, until }
-  const { value, error } = useStream('timeline.changes', params, { updateWith: 'refreshCount' })
+  // Most sources are not live, so they are read again each time the tab is shown.
+  const isActive = useIsViewActive()
+  const { value, error } = useStream('timeline.changes', isActive ? params : null, {
+    updateWith: 'refreshCount',
+  })
   const show = (since: string, id: string): void =>
     navigate(formatAddress({ view: 'timeline', context, since, problem: id }))
   const options = [...new Set([...ranges, range])].map(id => ({ id, label: id }))
@@ -59,6 +64,7 @@ export function TimelineView(props: ContextProps & Readonly<Record<'since' | 'pr
             detail={problem.title}
           />
         )}
+        {value?.changes.length ? <p className="hint-text">{timelineLimits}</p> : null}
         {value?.incomplete.length ? (
           <StatusNote tone="unknown" title="Incomplete" detail={value.incomplete.join(' ')} />
         ) : null}

@@ -27,12 +27,7 @@ import {
 import type { KubeObject } from '#shared/kube/index.ts'
 import { walkExpr } from '#shared/policy/findings/expressions.ts'
 
-export {
-  checkExpressions,
-  type ExpressionGroup,
-  type ExpressionIssue,
-  getExpressionGroups,
-} from './typeCheck.ts'
+export * from './typeCheck.ts'
 
 /** A subexpression and its value. Offsets are in UTF-16 code units. */
 export interface Subexpression {

@@ -93,7 +93,7 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
   open,
 }) => {
   await open({ kubeconfig: await writeKubeconfig(cluster.server, cluster.caPem) })
-  await page.getByRole('row', { name: /^corp/ }).dblclick()
+  await page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^corp/ }).dblclick()
   await expect(signInDialog(page).getByRole('link')).toHaveAttribute('href', loginUrl)
   await expect(signInDialog(page)).toContainText('<this device>')
   await expect(signInDialog(page).getByLabel('Response')).toBeFocused()
@@ -135,7 +135,7 @@ test('the installed tarball works through nginx with an intermediate CA and an i
   cleanups.push(remove)
 
   await open({ cli, kubeconfig: await writeKubeconfig(nginx.url, intermediate.pair.cert) })
-  await page.getByRole('row', { name: /^corp/ }).dblclick()
+  await page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^corp/ }).dblclick()
   await expect(signInDialog(page)).toContainText('MFA code')
   await submitMfaCode(page, '123456')
 

@@ -61,7 +61,10 @@ test('configures the native menus and dialogs', async () => {
     await page.getByRole('button', { name: 'Copy', exact: true }).click()
     await page.getByRole('menuitem', { name: 'Link' }).click()
     await clickMenuItem(desktop, 'contexts')
-    await page.getByRole('row', { name: /Sample cluster/ }).click({ button: 'right' })
+    await page
+      .getByRole('grid', { name: 'Contexts' })
+      .getByRole('row', { name: /Sample cluster/ })
+      .click({ button: 'right' })
     await page.getByRole('menuitem', { name: 'Copy link' }).click()
     await softPoll(() => copiedTexts.jsonValue()).toEqual([
       expect.stringMatching(/^gatehouse:\/\/c\/.*pods/),

@@ -26,8 +26,10 @@ test("uses the login shell's variables and opens only links printed by the crede
     }, null)
     const { page } = desktop
     const otherWindow = await desktop.nextWindow(() => clickMenuItem(desktop, 'newWindow'))
-    await expect(otherWindow.getByRole('row', { name: /^corp/ })).toBeVisible()
-    await page.getByRole('row', { name: /^corp/ }).dblclick()
+    await expect(
+      otherWindow.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^corp/ }),
+    ).toBeVisible()
+    await page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^corp/ }).dblclick()
     const link = page.getByRole('dialog').getByRole('link')
     await link.waitFor()
     await page.evaluate(url => void window.open(url), `${loginUrl}/other`)

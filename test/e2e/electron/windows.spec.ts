@@ -29,7 +29,8 @@ const openLinkButton = 2
 
 const terminal = (page: Page) => page.locator('[data-terminal]')
 const tabTitles = (page: Page) => tabBar(page).getByRole('link')
-const openCorpContext = (page: Page) => page.getByRole('row', { name: /^corp/ }).dblclick()
+const openCorpContext = (page: Page) =>
+  page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^corp/ }).dblclick()
 
 const getWindows = (desktop: Desktop) =>
   desktop.evaluate(

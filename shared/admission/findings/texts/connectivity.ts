@@ -16,7 +16,7 @@ export const connectivityTexts = {
       '`clientConfig.url` is invalid or points to localhost. A valid URL uses `https` and has no credentials, query or fragment. Setting both `url` and `service` is also invalid.',
     impact:
       'The API server rejects a webhook configuration with an invalid URL. If the URL points to localhost, each API server replica calls its own host.',
-    fix: 'Set either `clientConfig.service` or `clientConfig.url`, not both. The URL must use `https` and have no credentials, query or fragment.',
+    fix: 'Set either `clientConfig.service` or `clientConfig.url`, not both. The URL must use `https`, name a host that every API server can reach, and have no credentials, query or fragment.',
   },
   'service-missing': {
     severity: 'high',
