@@ -48,13 +48,16 @@ export function addTimeline(program: Command): void {
 const formatTime = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z')
 
 function formatJson(api: OpenedSource['api'], timeline: ClusterTimeline): string {
-  const changes = timeline.changes.map(
-    ({ time, earliest, object, related = [], type, source, ...change }) => ({
-      ...{ time: formatTime(time), earliest: earliest ? formatTime(earliest) : null, type, source },
-      ...{ object: objectReference(api, object), manager: change.manager || null, summary: change.summary },
-      related: related.map(item => objectReference(api, item)),
-    }),
-  )
+  const changes = timeline.changes.map(change => ({
+    time: formatTime(change.time),
+    earliest: change.earliest ? formatTime(change.earliest) : null,
+    type: change.type,
+    source: change.source,
+    object: objectReference(api, change.object),
+    manager: change.manager || null,
+    summary: change.summary,
+    related: (change.related ?? []).map(item => objectReference(api, item)),
+  }))
   const gaps = timeline.gaps.map(({ from, to }) => ({ from: formatTime(from), to: formatTime(to) }))
   return JSON.stringify({ version: 1, changes, gaps, incomplete: timeline.incomplete }, null, 2)
 }

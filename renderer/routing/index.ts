@@ -7,17 +7,7 @@ export { getDefaultListUrl, getDefaultNamespaces } from './defaultList.ts'
 export type { DriftParams } from './driftRoute.ts'
 export type { ExplorerParams } from './explorerParams.ts'
 export type { ListQuery } from './listQuery.ts'
-export {
-  defaultLogDisplay,
-  defaultLogFilter,
-  defaultLogOptions,
-  type LogDisplayOptions,
-  type LogFilterParams,
-  type LogParams,
-  type LogTimeFormat,
-  logTargetKey,
-  logTimeFormats,
-} from './logParams.ts'
+export * from './logParams.ts'
 export * from './navigation.ts'
 export { ContextOpener, useContextOpener } from './opener.ts'
 

@@ -11,17 +11,7 @@ export * from './health.ts'
 export { nodeStatus } from './healthCluster.ts'
 export { jobStatus } from './healthRules.ts'
 export * from './info.ts'
-export {
-  edgeTypes,
-  type GroupKind,
-  kinds,
-  kindsIn,
-  labelMapSelectorAt,
-  podSelectorQuery,
-  type Reference,
-  type Relation,
-  selectorAt,
-} from './lookup.ts'
+export * from './lookup.ts'
 export { type ManagedBy, managedBy } from './managedBy.ts'
 export { getRouteBackends, routeKinds } from './network.ts'
 export { finalizersOf, mainOwner, ownersOf } from './owners.ts'

@@ -1,5 +1,6 @@
 import { realpathSync } from 'node:fs'
 import path from 'node:path'
+import { backgroundSlicer } from '#main/platform/workers/timeSlicer.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { KubeconfigFile } from '#shared/ipc/index.ts'
 import { decodeText } from './decode.ts'
@@ -10,7 +11,6 @@ import {
   type TimeoutFileSystem,
 } from './fileSystem.ts'
 import { noEntries, parseKubeconfigSteps } from './parse.ts'
-import { runSliced } from './steps.ts'
 import type { ParsedKubeconfig } from './types.ts'
 
 export type KubeconfigSource = KubeconfigFile['from']
@@ -122,7 +122,7 @@ export class KubeconfigReader {
       const fingerprint = `${stats.mtimeMs} ${stats.ctimeMs} ${stats.size} ${stats.ino}`
       if (cached?.fingerprint === fingerprint) return cached.parsed
       const text = decodeText(await this.#fileSystem.read(file, maxKubeconfigBytes))
-      const parsed = await runSliced(parseKubeconfigSteps(text))
+      const parsed = await backgroundSlicer.run(parseKubeconfigSteps(text))
       this.#cache.set(file, { fingerprint, parsed })
       return parsed
     } catch (error) {

@@ -1,6 +1,7 @@
 import { rm } from 'node:fs/promises'
 import path from 'node:path'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
+import { backgroundSlicer } from '#main/platform/workers/timeSlicer.ts'
 import {
   type Clock,
   mapSteps,
@@ -26,7 +27,6 @@ import { type JoinedContext, joinContexts, type LoadedFile } from './joinContext
 import { applyContextSettings, findCurrentContext, toEntry, toKubeconfigFile } from './list.ts'
 import { savePastedKubeconfig } from './paste.ts'
 import { resolveContext } from './resolve.ts'
-import { runSliced } from './steps.ts'
 import type { ImpersonationOverride, Kubeconfig, ResolvedContext } from './types.ts'
 import { FolderWatcher } from './watcher.ts'
 
@@ -123,9 +123,9 @@ class KubeconfigFiles implements Kubeconfig {
     const { protectedIds: readOnlyIds } = this.#options.settings.value.get()
     const paths = files.map(loaded => loaded.path)
     await this.#aliases.load(paths, readOnlyIds, this.#fileSystem)
-    const contexts = await runSliced(joinContexts(files))
+    const contexts = await backgroundSlicer.run(joinContexts(files))
     const current = findCurrentContext(files, contexts)
-    const entries = await runSliced(
+    const entries = await backgroundSlicer.run(
       mapSteps(contexts, context => toEntry(context, context.id === current.id)),
     )
     if (this.#isClosed) return

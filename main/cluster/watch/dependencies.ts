@@ -1,7 +1,7 @@
+import type { TimeSlicer } from '#main/platform/workers/timeSlicer.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { BufferingDetector } from './bufferingDetector.ts'
 import type { Heartbeat } from './heartbeat.ts'
-import type { TimeSlicer } from './timeSlicer.ts'
 
 /** Messages must never include object content. */
 export type WatchLog = (level: 'info' | 'warn' | 'error', message: string, error?: unknown) => void

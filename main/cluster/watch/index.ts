@@ -9,11 +9,11 @@
  * - A lost or silent connection becomes stale within seconds and reconnects automatically.
  */
 
+export { backgroundSlicer, TimeSlicer } from '#main/platform/workers/timeSlicer.ts'
 export { Decoder, isTable } from './decode.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
 export { listRequest, nameSelector } from './target.ts'
-export { backgroundSlicer, TimeSlicer } from './timeSlicer.ts'
 export type * from './types.ts'
 export { watchApiExtensions } from './watchApiExtensions.ts'
 export { createWatches } from './watches.ts'

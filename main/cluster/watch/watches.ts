@@ -1,4 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { TimeSlicer } from '#main/platform/workers/timeSlicer.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import { resourceKey } from '#shared/kube/index.ts'
@@ -7,7 +8,6 @@ import type { WatchDependencies } from './dependencies.ts'
 import { Heartbeat } from './heartbeat.ts'
 import { metadataStoreFactory, ObjectWatchHandle, objectStoreFactory } from './objectStore.ts'
 import { Reflector } from './reflector.ts'
-import { TimeSlicer } from './timeSlicer.ts'
 import type { SharedWatch, StoreFactory, Watches, WatchStore, WatchTarget } from './types.ts'
 
 interface Entry {

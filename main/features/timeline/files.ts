@@ -15,8 +15,16 @@ const unusedGraceMs = 600_000
 const [text, time, id] = [z.string(), z.number(), z.string().regex(/^([0-9a-f]{32})?$/)]
 const entry = z.object({ uid: text, fingerprint: text, content: id, writes: z.array(text), readAt: time })
 const change = z.object({
-  ...{ time, earliest: time.optional(), foundAt: time, group: text, kind: text, key: text },
-  ...{ type: z.enum(['created', 'updated', 'deleted']), manager: text, summary: text, versions: z.array(id) },
+  time,
+  earliest: time.optional(),
+  foundAt: time,
+  group: text,
+  kind: text,
+  key: text,
+  type: z.enum(['created', 'updated', 'deleted']),
+  manager: text,
+  summary: text,
+  versions: z.array(id),
 })
 const indexSchema = z.object({
   version: z.literal(1),

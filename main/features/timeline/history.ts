@@ -58,7 +58,10 @@ export function savePage(folder: string, body: Uint8Array, info: ResourceInfo): 
 }
 
 /** For each kind in the index, the keys whose fingerprints differ from the current ones. */
-export function findOutdated(folder: string, kinds: ReadonlyMap<string, ReadonlyMap<string, string>>) {
+export function findOutdated(
+  folder: string,
+  kinds: ReadonlyMap<string, ReadonlyMap<string, string>>,
+): ReadonlyMap<string, readonly string[]> {
   const outdated = Object.entries(readIndex(folder).kinds).map(([kindKey, { objects }]) => {
     const current = kinds.get(kindKey)
     const keys = new Set([...(current?.keys() ?? []), ...Object.keys(objects)])

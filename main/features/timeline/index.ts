@@ -4,6 +4,7 @@ import type { ApiClient, Contexts } from '#main/cluster/api/index.ts'
 import type { Kubeconfig } from '#main/cluster/kubeconfig/index.ts'
 import { LiveView, type ViewDependencies } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
+import type { StoragePaths } from '#main/platform/settings/storage.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
@@ -23,8 +24,14 @@ interface TimelineOptions extends ViewDependencies {
   readonly getSnapshotTime: (context: string) => number | null
 }
 
+interface Timeline {
+  readonly handlers: HandlersOf<'timeline'>
+  readonly storage: Pick<StoragePaths, 'timelineFolder' | 'clearTimeline'>
+  close(): Promise<unknown>
+}
+
 /** @param isRecording whether open contexts are recorded from the start, or only once a timeline is requested */
-export function createTimeline(options: TimelineOptions, isRecording = false) {
+export function createTimeline(options: TimelineOptions, isRecording = false): Timeline {
   const { contexts, kubeconfig, settings } = options
   const root = join(options.folder, 'timeline')
   const url = workerUrl(import.meta.url, 'timeline-worker')

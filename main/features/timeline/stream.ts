@@ -1,6 +1,13 @@
 import type { LiveView } from '#main/cluster/live/index.ts'
 import { errorMessage } from '#shared/errors/index.ts'
-import type { ClusterTimeline, Contract, ParamsOf, TimelineChange, TimeSpan } from '#shared/ipc/index.ts'
+import type {
+  ClusterTimeline,
+  Contract,
+  ParamsOf,
+  StreamSource,
+  TimelineChange,
+  TimeSpan,
+} from '#shared/ipc/index.ts'
 import { toRef } from '#shared/kube/index.ts'
 import type { RecordedChange } from './files.ts'
 import { keyOf } from './objects.ts'
@@ -18,11 +25,13 @@ const maxChanges = 2000
 const typeOrder = { created: 0, updated: 1, deleted: 2 }
 
 /** Reads the cluster once, and again on each update. Recorded changes are added as they are found. */
-export function watchTimeline(view: LiveView, query: Query) {
+export function watchTimeline(view: LiveView, query: Query): StreamSource<unknown, ClusterTimeline> {
   const { api, namespace, objects, runJob } = query
   const getEnd = (): number => query.until ?? query.getSnapshotTime(api.context) ?? toServerTime(query)
   let controller = new AbortController()
-  let [from, readAt, isReading] = [getEnd() - query.durationMs, 0, true]
+  let from = getEnd() - query.durationMs
+  let readAt = 0
+  let isReading = true
   let cluster: ClusterChanges = { changes: [], incomplete: [] }
   const read = async ({ signal }: AbortController): Promise<void> => {
     from = Math.max(1, getEnd() - query.durationMs)

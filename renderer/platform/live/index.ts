@@ -7,11 +7,4 @@ export { usePathCompletions } from './pathCompletions.ts'
 export { getPodContainers, type PodContainer } from './podContainers.ts'
 export * from './sharedStreams.ts'
 export * from './stores.ts'
-export {
-  getWatchFailure,
-  type StreamState,
-  useIsViewActive,
-  useStableValue,
-  useStream,
-  ViewActiveContext,
-} from './stream.ts'
+export * from './stream.ts'

@@ -3,13 +3,7 @@
  * validation rules (`RuleCompiler`).
  */
 
-export {
-  type AdmissionInput,
-  type GroupVersionResource,
-  type RequestAttributes,
-  toNamespaceJson,
-  toRequestJson,
-} from './activation.ts'
+export * from './activation.ts'
 export { AuthorizationCache, toAccessReviewSpec } from './authorizationCache.ts'
 export { costBudgets, EvaluationGroup, type Outcome } from './evaluation.ts'
 export { escapeName, unescapeName } from './fieldNames.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runSteps, type Steps } from '#shared/async/index.ts'
-import { runSliced } from './steps.ts'
+import { TimeSlicer } from './timeSlicer.ts'
 
 function* sum(stepCount: number, onStep: () => void): Steps<number> {
   let result = 0
@@ -23,7 +23,7 @@ test('yields to the event loop during long work and returns the same result as r
     immediate = setImmediate(tick)
   }
   let immediate = setImmediate(tick)
-  expect(await runSliced(sum(20, busyWait))).toBe(190)
+  expect(await new TimeSlicer(3).run(sum(20, busyWait))).toBe(190)
   clearImmediate(immediate)
   expect(ticks).toBeGreaterThanOrEqual(9)
   expect(runSteps(sum(20, () => undefined))).toBe(190)
@@ -34,7 +34,7 @@ test('does not yield to the event loop if there are no steps', async () => {
   const immediate = setImmediate(() => {
     hasYielded = true
   })
-  expect(await runSliced(sum(0, busyWait))).toBe(0)
+  expect(await new TimeSlicer(3).run(sum(0, busyWait))).toBe(0)
   expect(hasYielded).toBe(false)
   clearImmediate(immediate)
 })

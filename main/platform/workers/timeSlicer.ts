@@ -52,5 +52,5 @@ export class TimeSlicer {
   }
 }
 
-/** Shared by the graph and admission checks, so that together they use one slice per iteration. */
+/** Shared by all long computations, so that together they use one slice per iteration. */
 export const backgroundSlicer = new TimeSlicer(3)
