@@ -80,6 +80,13 @@ registerView('usage', {
   keywords: ['top', 'metrics', 'cpu', 'memory', 'requests'],
   component: lazyView(async () => (await import('#renderer/features/usage/UsageView.tsx')).UsageView),
 })
+// `usePersistTabs` redirects this route to the Drift tab of the Clusters page.
+registerView('fleet', {
+  title: 'Drift',
+  nav: overviewNav,
+  keywords: ['fleet', 'compare clusters', 'compare policies', 'differences'],
+  component: () => null,
+})
 
 registerView('map', {
   title: 'Map',
@@ -139,13 +146,6 @@ registerView('scratchpad', {
   component: ({ context, scratch, question }) => (
     <PlaygroundView context={context} input={scratch} query={question} />
   ),
-})
-// `usePersistTabs` redirects this route to the Drift tab of the Clusters page.
-registerView('fleet', {
-  title: 'Drift',
-  nav: policiesNav,
-  keywords: ['fleet', 'compare clusters', 'compare policies', 'differences'],
-  component: () => null,
 })
 
 registerView('webhooks', {

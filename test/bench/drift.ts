@@ -142,13 +142,12 @@ async function measure(clusters: readonly Cluster[], count: number): Promise<voi
     clearInterval(sampler)
     await pause(5000)
     const cpuBefore = (await readCpuSeconds(app.pid)) ?? Number.NaN
-    // Long enough to include the periodic refresh of live views.
+    // The comparison stays open, with about 30 watches in each context. `idle` checks the limit for 5.
     await pause(60_000)
     report(
       `${id}.idle-processor`,
       ((((await readCpuSeconds(app.pid)) ?? Number.NaN) - cpuBefore) / 60) * 100,
       '%',
-      '2',
     )
     client.close()
   } finally {

@@ -56,7 +56,7 @@ export function createTimeline(options: TimelineOptions, isRecording = false): T
       const getEndpoint = (): string =>
         JSON.stringify(kubeconfig.resolve(api.context), ['server', 'tls', 'ca'])
       // Starting the watches of many contexts at once would block the main thread.
-      const delayMs = 1000 * [...recorders.values()].filter(({ folder }) => folder === null).length
+      const delayMs = 200 * [...recorders.values()].filter(({ folder }) => folder === null).length
       recorders.set(api, new Recorder({ ...options, api, runJob, root, getEndpoint, onChange }, delayMs))
     }
   }

@@ -51,7 +51,7 @@ export function OverviewView({ context }: ContextProps): ReactNode {
               <NodesCard context={context} overview={overview} />
               {controlPlane && (
                 <>
-                  <ServerCard context={context} controlPlane={controlPlane} />
+                  <ServerCard controlPlane={controlPlane} />
                   <CertificatesCard context={context} certificates={controlPlane.certificates} />
                 </>
               )}

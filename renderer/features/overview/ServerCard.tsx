@@ -1,24 +1,14 @@
 import { Age, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
-import type { ContextProps } from '#renderer/components/view/props.ts'
-import { urlFor } from '#renderer/routing/index.ts'
 import type { ControlPlane, HealthReport } from '#shared/ipc/index.ts'
-import { Card, CardLink, formatNumber } from './Card.tsx'
+import { Card, formatNumber } from './Card.tsx'
 import styles from './Overview.module.css'
 
 /** Shows the API server's version and health. Failed checks appear in the Problems card. */
-export function ServerCard({
-  context,
-  controlPlane,
-}: ContextProps & { readonly controlPlane: ControlPlane }) {
+export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPlane }) {
   const { server, health, takenAt } = controlPlane
   if (takenAt !== null) return <SnapshotCard server={server} takenAt={takenAt} />
-  const link = <CardLink to={urlFor.drift({ reference: context })}>Drift from other clusters</CardLink>
   return (
-    <Card
-      title="API server"
-      status={link}
-      subtitle={`${server.version || 'version unknown'} ${server.platform}`}
-    >
+    <Card title="API server" subtitle={`${server.version || 'version unknown'} ${server.platform}`}>
       <dl className={styles.details}>
         {health.map(report => (
           <HealthLine key={report.path} report={report} />

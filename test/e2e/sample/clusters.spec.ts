@@ -9,7 +9,7 @@ import { isolatedEnv } from '../../support/cli.ts'
 import { readSavedSettings } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { findLayoutProblems } from '../layoutProblems.ts'
-import { runCommand } from '../navigation.ts'
+import { openInSidebar, runCommand, sectionTabs } from '../navigation.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
@@ -221,11 +221,19 @@ test('shows how production differs from staging, and exports that', async ({ pag
     await expect(page).toHaveURL(/snapshot-p\/overview$/)
   })
 
-  await test.step('takes three actions from Overview', async () => {
+  await test.step('takes at most three actions from Overview, by its tab or the palette', async () => {
     await page
       .getByRole('navigation', { name: 'Contexts' })
       .getByRole('button', { name: /^staging/ })
       .click()
+    await page.getByRole('heading', { name: 'Overview of staging' }).waitFor()
+    await sectionTabs(page).getByRole('link', { name: 'Drift' }).click()
+    await expect(grid).toBeVisible()
+    await page
+      .getByRole('navigation', { name: 'Contexts' })
+      .getByRole('button', { name: /^staging/ })
+      .click()
+    await openInSidebar(page, 'Overview')
     await page.getByRole('heading', { name: 'Overview of staging' }).waitFor()
     await runCommand(page, 'drift')
     await expect(policyCell).toContainText('Warn here, Deny in staging')

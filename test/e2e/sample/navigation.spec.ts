@@ -65,7 +65,7 @@ test('navigates with the sidebar and preview tabs', async ({ page, open }) => {
       await openInSidebar(page, ...(entry === 'Changes' ? ['Tools', entry] : [entry]))
       await expect(sectionTabs(page).getByRole('link')).toHaveText([
         ...Object.keys(paths),
-        ...(entry === 'Policies' ? ['Drift'] : []),
+        ...(entry === 'Overview' ? ['Drift'] : []),
       ])
       for (const [title, path] of Object.entries(paths)) {
         await openSection(page, title)
