@@ -281,7 +281,6 @@ test('shows how production differs from staging, and exports that', async ({ pag
     await page.getByRole('button', { name: /^Compare with/ }).click()
     await page.getByRole('option', { name: 'partial' }).click()
     await page.keyboard.press('Escape')
-    await page.getByRole('button', { name: 'Open and compare' }).click()
     await expect(roleCells).toHaveText([/^missing/i, /^Unknown/])
     await expect(page.getByRole('group', { name: 'Not compared' })).toContainText('Incomplete')
     await roleCells.first().click()
