@@ -47,8 +47,9 @@ export function createTimeline(options: TimelineOptions, isRecording = false): T
     return closing.then(onChange)
   }
   const update = (): void => {
-    const sessions = isRecording && settings.value.get().recordTimeline ? contexts.sessions.get() : []
-    const apis = sessions.map(({ context }) => contexts.get(context))
+    // `sessions` still lists a context while it closes, and closing can change the settings.
+    const open = isRecording && settings.value.get().recordTimeline ? contexts.stats() : []
+    const apis = open.map(({ context }) => contexts.get(context))
     void keepOnly(apis)
     for (const api of apis) {
       // The sample cluster and snapshots start from the same state every time.

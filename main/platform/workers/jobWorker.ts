@@ -135,6 +135,7 @@ export class JobWorker<Job> {
   /** Rejects the running job with `reason`. */
   #stop(reason: Error): void {
     clearTimeout(this.#idleTimer)
+    this.#idleTimer = undefined
     const thread = this.#thread
     this.#thread = null
     void thread?.worker.terminate()
