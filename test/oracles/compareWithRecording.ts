@@ -11,7 +11,7 @@ import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isEqual, stringMapAt } from '#shared/kube/index.ts'
 import { createTestCluster, createTestRequest } from '#shared/policy/tests/testCluster.ts'
 import type { OracleRecording, OracleResponse } from './record.ts'
-import { seededRequests } from './requests.ts'
+import type { Scenario } from './scenarios.ts'
 
 export interface Comparison {
   /** How many requests have each predicted verdict. */
@@ -21,11 +21,19 @@ export interface Comparison {
   readonly differences: readonly string[]
 }
 
-async function predict({ seed, objects }: OracleRecording, opa: Opa): Promise<readonly Trace[]> {
+async function predict(
+  scenario: Scenario,
+  { seed, objects }: OracleRecording,
+  opa: Opa,
+): Promise<readonly Trace[]> {
   const builtIns = { resources: getBuiltInResources(), schema: getBuiltInSchema }
   const cluster = createTestCluster({ builtIns, now: 0, load: () => [] }, objects, [])
-  const requests = seededRequests(seed).map(({ object, ...parts }) => {
+  const requests = scenario.getRequests(seed).map(({ object, subresource, ...parts }) => {
     const request = createTestRequest(cluster, object, parts)
+    if (subresource !== undefined) {
+      const { resource, namespace, name } = createTestRequest(cluster, subresource.parent, {})
+      return { ...request, resource, namespace, name, subresource: subresource.name }
+    }
     return object.kind === 'Namespace' ? { ...request, namespace: request.name } : request
   })
   const options = { policyCache: new PolicyCache(), authorize: () => undefined }
@@ -127,8 +135,12 @@ function attributeToRules(trace: Trace, { code, message = '', warnings = [] }: O
   }
 }
 
-export async function compareWithRecording(recording: OracleRecording, opa: Opa): Promise<Comparison> {
-  const traces = await predict(recording, opa)
+export async function compareWithRecording(
+  scenario: Scenario,
+  recording: OracleRecording,
+  opa: Opa,
+): Promise<Comparison> {
+  const traces = await predict(scenario, recording, opa)
   const verdicts: Record<string, number> = {}
   let attributed = 0
   const differences = traces.flatMap((trace, index) => {

@@ -185,10 +185,11 @@ export async function startGatekeeper(cluster: Cluster, flags: readonly string[]
 export async function startKyverno(cluster: Cluster, flags: readonly string[] = []): Promise<Controller> {
   const port = await freePort()
   const featureFlags = ['--enablePolicyException=true', '--exceptionNamespace=*', ...flags]
-  // Gatehouse reads the flags from the Deployment.
+  // Gatehouse reads the flags and the version from the Deployment.
+  const version = go('kyverno', 'list', '-m', '-f', '{{.Version}}', kyvernoModule)
   const text = JSON.stringify(
     readInstallManifest('kyverno', kyvernoModule, 'config/install-latest-testing.yaml'),
-  )
+  ).replaceAll('/kyverno:latest', `/kyverno:${version}`)
   await install(
     cluster,
     JSON.parse(text.replaceAll('"--enablePolicyException=false"', JSON.stringify(featureFlags).slice(1, -1))),

@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseAllDocuments } from 'yaml'
 import { getEngineResources } from '#shared/admission/engines/engine.ts'
-import type { EngineId } from '#shared/admission/engines/model.ts'
 import {
   fieldsOf,
   guessResourceName,
@@ -18,7 +17,8 @@ import { toApiPath } from '../admission/apiPath.ts'
 import { ApiServer } from '../admission/server.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { startGatekeeper, startKyverno } from './controllers.ts'
-import { type OracleRequest, seededRequests, storedObjects } from './requests.ts'
+import type { OracleRequest } from './requests.ts'
+import type { Scenario } from './scenarios.ts'
 
 export interface OracleResponse {
   readonly code: number
@@ -72,6 +72,7 @@ function compact({ metadata, ...object }: KubeObject): KubeObject {
   const status = { ...fieldsOf(object.status), autogen: undefined }
   const containers = listAt(object, 'spec', 'template', 'spec', 'containers').map(item => ({
     name: textAt(item, 'name'),
+    image: textAt(item, 'image').replace(/^.*\//, ''),
     args: listAt(item, 'args'),
   }))
   const spec = object.kind === 'Deployment' ? { template: { spec: { containers } } } : object.spec
@@ -98,14 +99,17 @@ async function readState(server: ApiServer): Promise<readonly KubeObject[]> {
 }
 
 /** Waits until the controller has generated its native policy and stopped changing its webhooks. */
-async function waitForStableState(server: ApiServer): Promise<readonly KubeObject[]> {
+async function waitForStableState(
+  server: ApiServer,
+  { generatesBinding }: Scenario,
+): Promise<readonly KubeObject[]> {
   let previous = ''
   for (let attempt = 0; attempt < 24; attempt++) {
     await sleep(6000)
     const objects = await readState(server)
     const text = JSON.stringify(objects)
-    if (text === previous && objects.some(({ kind }) => kind === 'ValidatingAdmissionPolicyBinding'))
-      return objects
+    const hasBinding = objects.some(({ kind }) => kind === 'ValidatingAdmissionPolicyBinding')
+    if (text === previous && (generatesBinding ? hasBinding : attempt > 1)) return objects
     previous = text
   }
   const cause = previous.includes('"kind":"ValidatingAdmissionPolicyBinding"')
@@ -114,13 +118,20 @@ async function waitForStableState(server: ApiServer): Promise<readonly KubeObjec
   throw new Error(`The controller did not settle: ${cause}.`)
 }
 
-async function send(server: ApiServer, { operation, object, user }: OracleRequest): Promise<OracleResponse> {
-  const method = { CREATE: 'POST', UPDATE: 'PUT', DELETE: 'DELETE' }[operation]
-  const { code, body, warnings } = await server.call(method, objectPath(object, operation === 'CREATE'), {
-    ...(operation === 'DELETE' ? {} : { body: object }),
-    query: { dryRun: 'All' },
+async function send(server: ApiServer, request: OracleRequest): Promise<OracleResponse> {
+  const { operation, object, user, subresource } = request
+  const method = { CREATE: 'POST', UPDATE: 'PUT', DELETE: 'DELETE', CONNECT: 'POST' }[operation]
+  const path = subresource
+    ? `${objectPath(subresource.parent)}/${subresource.name}`
+    : objectPath(object, operation === 'CREATE')
+  const { code, body, warnings } = await server.call(method, path, {
+    ...(operation === 'DELETE' || operation === 'CONNECT' ? {} : { body: object }),
+    query: operation === 'CONNECT' ? { command: 'true', stdout: 'true' } : { dryRun: 'All' },
     as: { user: user.username, groups: user.groups },
   })
+  // The stored Pods are never scheduled, so a connection fails after it is admitted.
+  if (operation === 'CONNECT' && textAt(body, 'message').includes('does not have a host assigned'))
+    return { code: 200, ...(warnings.length > 0 && { warnings }) }
   const [labels, annotations] = ['labels', 'annotations'].map(key => stringMapAt(body, 'metadata', key))
   return {
     code,
@@ -131,16 +142,22 @@ async function send(server: ApiServer, { operation, object, user }: OracleReques
   }
 }
 
-export async function record(engine: EngineId, seed: number): Promise<OracleRecording> {
+export async function record(name: string, scenario: Scenario, seed: number): Promise<OracleRecording> {
   const cluster = await startCluster({ nodes: 1 })
   try {
-    return await recordOnCluster(cluster, engine, seed)
+    return await recordOnCluster(cluster, name, scenario, seed)
   } finally {
     await cluster.stop()
   }
 }
 
-async function recordOnCluster(cluster: Cluster, engine: EngineId, seed: number): Promise<OracleRecording> {
+async function recordOnCluster(
+  cluster: Cluster,
+  name: string,
+  scenario: Scenario,
+  seed: number,
+): Promise<OracleRecording> {
+  const { engine, storedObjects, getRequests } = scenario
   await applyAll(cluster, [...fixture('namespaces'), ...storedObjects])
   const controller = await (engine === 'kyverno' ? startKyverno : startGatekeeper)(cluster)
   const server = new ApiServer(cluster)
@@ -153,10 +170,10 @@ async function recordOnCluster(cluster: Cluster, engine: EngineId, seed: number)
         body: { data: { resourceFilters } },
       })
     }
-    await applyAll(cluster, fixture(engine))
-    const objects = await waitForStableState(server)
+    await applyAll(cluster, fixture(name))
+    const objects = await waitForStableState(server, scenario)
     const responses: OracleResponse[] = []
-    for (const request of seededRequests(seed)) responses.push(await send(server, request))
+    for (const request of getRequests(seed)) responses.push(await send(server, request))
     return { seed, objects, responses }
   } finally {
     server.close()

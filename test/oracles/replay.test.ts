@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { Opa } from '#main/platform/opa/opa.ts'
 import { findOpa } from '#main/platform/opa/program.ts'
 import { compareWithRecording } from './compareWithRecording.ts'
+import { scenarios } from './scenarios.ts'
 
 const shouldSkipOpa = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined
 
@@ -12,13 +13,14 @@ test.for([
   ['kyverno', { allowed: 135, denied: 54, unknown: 11 }, 113],
   ['gatekeeper', { allowed: 164, denied: 29, unknown: 7 }, 122],
 ] as const)(
-  'agrees with %s on 200 requests',
+  'agrees with %s on the recorded requests',
   { timeout: 60_000 },
-  async ([engine, verdicts, attributedCount], { skip }) => {
-    skip(engine === 'gatekeeper' && shouldSkipOpa, 'opa is not installed')
-    const file = join(import.meta.dirname, `../cases/engines/${engine}.json`)
+  async ([name, verdicts, attributedCount], { skip }) => {
+    const scenario = scenarios[name]
+    skip(scenario.engine === 'gatekeeper' && shouldSkipOpa, 'opa is not installed')
+    const file = join(import.meta.dirname, `../cases/engines/${name}.json`)
     const opa = new Opa({ configuredPath: () => '', env: process.env })
-    expect(await compareWithRecording(JSON.parse(readFileSync(file, 'utf8')), opa)).toEqual({
+    expect(await compareWithRecording(scenario, JSON.parse(readFileSync(file, 'utf8')), opa)).toEqual({
       verdicts,
       attributed: attributedCount,
       differences: [],

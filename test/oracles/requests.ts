@@ -3,14 +3,15 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { createRandom } from '../live/celRandom.ts'
 
 export interface OracleRequest {
-  readonly operation: 'CREATE' | 'UPDATE' | 'DELETE'
+  readonly operation: 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
   /** The stored object for a deletion. */
   readonly object: KubeObject
   readonly oldObject?: KubeObject
+  readonly subresource?: { readonly name: string; readonly parent: KubeObject }
   readonly user: { readonly username: string; readonly groups: readonly string[] }
 }
 
-const namespaces = ['shop', 'shop-dev', 'lab', 'filtered']
+export const namespaces = ['shop', 'shop-dev', 'lab', 'filtered']
 const requestCount = 200
 
 /** The ConfigMaps that exist before the policies, for updates and deletions. */

@@ -1,0 +1,28 @@
+/** Each scenario has its policies in `fixtures/NAME.yaml` and its recording in `test/cases/engines/NAME.json`. */
+import type { EngineId } from '#shared/admission/engines/model.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { type OracleRequest, seededRequests, storedObjects } from './requests.ts'
+import { storedWorkloads, subresourceRequests } from './subresourceRequests.ts'
+
+export interface Scenario {
+  readonly engine: EngineId
+  /** The objects that exist before the policies. */
+  readonly storedObjects: readonly KubeObject[]
+  /** Whether the recording must wait for the controller to generate a native binding. */
+  readonly generatesBinding?: boolean
+  getRequests(seed: number): readonly OracleRequest[]
+}
+
+const seeded = { storedObjects, getRequests: seededRequests }
+
+export const scenarios = {
+  kyverno: { ...seeded, engine: 'kyverno', generatesBinding: true },
+  'kyverno-exceptions': { ...seeded, engine: 'kyverno' },
+  'kyverno-subresources': {
+    engine: 'kyverno',
+    storedObjects: storedWorkloads,
+    getRequests: subresourceRequests,
+  },
+  gatekeeper: { ...seeded, engine: 'gatekeeper', generatesBinding: true },
+  'gatekeeper-expansion': { ...seeded, engine: 'gatekeeper' },
+} satisfies Record<string, Scenario>
