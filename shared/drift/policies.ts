@@ -1,6 +1,6 @@
 /** The policies of all engines and the webhooks, each with the objects that decide its effect. */
 import { getNamespaceConditions, isServedBy, readEngines } from '#shared/admission/engines/engine.ts'
-import { findKyvernoNamespace } from '#shared/admission/engines/kyverno/config.ts'
+import { readController } from '#shared/admission/engines/kyverno/controller.ts'
 import type { EngineId, EngineObjects, EnginePolicy, EngineState } from '#shared/admission/engines/model.ts'
 import {
   type NamespaceCondition,
@@ -146,7 +146,14 @@ function readEngineSettings(reader: DriftReader, { source }: Engines): Record<En
     if (gap !== '') reader.gaps.set(`${query.group}/${query.kind}`, gap)
     return { parts: items.map(object => reader.toPart(object, normalize)), gap }
   }
-  const configMap = { group: '', kind: 'ConfigMap', namespace: findKyvernoNamespace(source), name: 'kyverno' }
+  const hasKyverno = source.servedApis.resources.some(info => info.group.endsWith('kyverno.io'))
+  const controller = hasKyverno ? readController(source) : null
+  const configMap = {
+    group: '',
+    kind: 'ConfigMap',
+    namespace: controller?.namespace ?? '',
+    name: controller?.configName ?? 'kyverno',
+  }
   const kyverno = read('kyverno.io', configMap, normalizeKyvernoConfig)
   // Kyverno's namespace is known only from its webhooks.
   const webhookGap = reader.getGap({ group, kind: 'ValidatingWebhookConfiguration' })

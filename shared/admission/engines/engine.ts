@@ -133,7 +133,9 @@ export function evaluateEngines(
   cluster: ClusterState,
   { select = () => true, enforcementPoint = 'admission', ...options }: EvaluateOptions = {},
 ): readonly EngineResult[] {
-  const roles = once(() => options.roles ?? findUserRoles(originalRequest.user, cluster))
+  const getKyvernoMinor = (): number | null =>
+    state.installations.find(({ engine }) => engine === 'kyverno')?.version() ?? null
+  const roles = once(() => options.roles ?? findUserRoles(originalRequest, cluster, getKyvernoMinor))
   const results: EngineResult[] = []
   let request = originalRequest
   let matchInput = createMatchInput(request, cluster, roles)
@@ -196,7 +198,8 @@ export function predictEngineResponse(
     return { ...response, verdict: certainResponse.denial === null || couldBeExempt ? 'unknown' : 'denied' }
   }
   const isUndetermined = results.some(
-    ({ outcome, actions, uncertainty, object }) =>
+    ({ outcome, actions, uncertainty, object, isActionUnknown }) =>
+      isActionUnknown === true ||
       (outcome === 'notEvaluated' && actions.some(action => action === 'Deny' || action === 'Mutate')) ||
       (outcome === 'error' && actions.includes('Mutate')) ||
       (uncertainty !== undefined && object !== undefined),

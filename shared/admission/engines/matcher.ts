@@ -27,6 +27,10 @@ export interface MatchInput {
   /** Empty for a cluster-scoped object. For a Namespace object, this is its name. */
   readonly namespace: string
   readonly isNamespace: boolean
+  /** The kind that the request's resource stores, such as Pod for `pods/exec`. */
+  readonly resourceKind: TraceRequest['kind']
+  /** Whether a Gatekeeper ExpansionTemplate derived the object. */
+  readonly isGenerated?: boolean
   /** Null if unknown. */
   readonly namespaceLabels: () => Labels | null
   readonly roles: () => UserRoles | null
@@ -134,5 +138,11 @@ export function createMatchInput(
     const lookup = findNamespace(namespace, cluster)
     return lookup.type === 'found' ? labelsOf(lookup.namespace) : null
   })
-  return { request, object, namespace, isNamespace, namespaceLabels, roles }
+  const { group, version, resource } = request.resource
+  const parent =
+    request.subresource === ''
+      ? undefined
+      : cluster.servedApis.resources.find(item => item.group === group && item.resource === resource)
+  const resourceKind = parent === undefined ? request.kind : { group, version, kind: parent.kind }
+  return { request, object, namespace, isNamespace, resourceKind, namespaceLabels, roles }
 }

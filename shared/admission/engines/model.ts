@@ -144,6 +144,13 @@ export interface Installation {
   filter(check: EngineCheck, point: EnforcementPoint): Matcher
   /** The namespaces that `filter` excludes entirely from admission. Null if the configuration is unknown. */
   getExemptions(check: EngineCheck): readonly NamespaceCondition[] | null
+  /** Kyverno's minor version, such as 19 for 1.19. Null if unknown. */
+  version(): number | null
+  /**
+   * Where Kyverno accepts PolicyExceptions: in one namespace, `*` for all, or an empty string for none. Null if
+   * unknown.
+   */
+  exceptionNamespace(isLegacy: boolean): string | null
   /** Gatekeeper's ExpansionTemplates. */
   readonly expansions: readonly KubeObject[]
   /** Gatekeeper's `data.inventory` as JSON, or why it is unknown. */
@@ -217,6 +224,8 @@ export interface CheckOutcome {
   readonly query?: RegoQuery
   /** For `notEvaluated`: it is also unknown whether the rule matches. */
   readonly isMatchUnknown?: boolean
+  /** For `notEvaluated`: the rule may deny the request, whatever its actions say. */
+  readonly isActionUnknown?: boolean
   /** Why the engine may skip the request despite this outcome, such as an unreadable configuration. */
   readonly uncertainty?: string
 }

@@ -2,6 +2,7 @@
 
 import { evaluateEngines, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EngineResult } from '#shared/admission/engines/model.ts'
+import { findUnknownField } from '#shared/admission/engines/unknownFields.ts'
 import type { Operation, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
 import { CelError, compilePattern } from '#shared/cel/index.ts'
@@ -71,10 +72,11 @@ function readTest(test: SuiteNode, source: SuiteSource): Suite {
   )
   return {
     validations: getEngineValidations(engineState),
-    cases: parsedCases.map(({ node, assertions, evaluate }) => ({
+    cases: parsedCases.map(({ node, assertions, reviewError, evaluate }) => ({
       name: `${name}/${node.get('name').text()}`,
       path: node.path,
       run: rego => {
+        if (reviewError !== undefined) return failed(reviewError)
         const results = evaluate(rego)
         return {
           ...checkAssertions(assertions, results, matchesAnyCase),
@@ -89,6 +91,7 @@ function readTest(test: SuiteNode, source: SuiteSource): Suite {
 interface GatorCase {
   readonly node: SuiteNode
   readonly assertions: readonly Assertion[]
+  readonly reviewError: string | undefined
   evaluate(rego: Parameters<TestCase['run']>[0]): readonly EngineResult[]
 }
 
@@ -120,15 +123,31 @@ function readAssertion(node: SuiteNode): Assertion {
   return { count, pattern, matches: message => compiled.matcher(message).find() }
 }
 
+const reviewFields = {
+  '': 'apiVersion kind metadata request response',
+  request:
+    'dryRun kind name namespace object oldObject operation options requestKind requestResource requestSubResource resource subResource uid userInfo',
+  'request.kind': 'group kind version',
+  'request.resource': 'group resource version',
+  'request.userInfo': 'extra groups uid username',
+}
+
+/** Why gator rejects the review, if it does. */
+function findReviewError(review: KubeObject): string | undefined {
+  const unknownField = findUnknownField(review, '', reviewFields)
+  if (unknownField !== undefined) return `The AdmissionReview has the unknown field ${unknownField.slice(1)}.`
+  const lacksOldObject =
+    textAt(review, 'request', 'operation') === 'DELETE' && !isMapping(at(review, 'request', 'oldObject'))
+  return lacksOldObject ? 'The AdmissionReview of a DELETE needs request.oldObject.' : undefined
+}
+
 function readCase(node: SuiteNode, policies: readonly KubeObject[], source: SuiteSource): GatorCase {
   node.rejectTypos('object', 'inventory', 'assertions', 'skip')
   const object = loadSingleObject(node.get('object'), source)
   const inventory = node.itemsAt('inventory').flatMap(file => file.load(source))
   const assertions = node.get('assertions').requiredItems().map(readAssertion)
-  const review =
-    object.kind === 'AdmissionReview' && object.apiVersion.startsWith('admission.k8s.io/')
-      ? (object.request ?? {})
-      : null
+  const isReview = object.kind === 'AdmissionReview' && object.apiVersion.startsWith('admission.k8s.io/')
+  const review = isReview ? (object.request ?? {}) : null
   const requestObject =
     review === null
       ? object
@@ -138,6 +157,7 @@ function readCase(node: SuiteNode, policies: readonly KubeObject[], source: Suit
   return {
     node,
     assertions,
+    reviewError: isReview ? findReviewError(object) : undefined,
     evaluate: rego => {
       const cluster = createTestCluster(source, [...policies, ...inventory], [requestObject])
       const request =

@@ -16,6 +16,7 @@ import {
 import { type Matcher, noMatch } from '../matcher.ts'
 import type { EngineObjects, Installation } from '../model.ts'
 import { toNameConditions } from '../outcomes.ts'
+import { findWebhookNamespace } from '../webhookNamespace.ts'
 import { matchesGlob } from './match.ts'
 
 const configGroup = 'config.gatekeeper.sh'
@@ -33,10 +34,19 @@ function listAll(
   return result.state === 'loading' || getListError(result) !== null ? null : itemsOf(result)
 }
 
-/** Returns Gatekeeper's Config: undefined if there is none, or null if it could not be loaded. */
+const defaultNamespace = 'gatekeeper-system'
+
+export const findGatekeeperNamespace = (source: EngineObjects): string | null | undefined =>
+  findWebhookNamespace(source, /\.gatekeeper\.sh$/)
+
+/** Returns the Config in Gatekeeper's own namespace: undefined if there is none, or null if that is unknown. */
 export function readConfig(source: EngineObjects): KubeObject | null | undefined {
-  const configs = listAll(source, configGroup, 'Config')
-  return configs === null ? null : configs.find(item => identityOf(item).name === 'config')
+  const configs = listAll(source, configGroup, 'Config')?.filter(item => identityOf(item).name === 'config')
+  if (configs === undefined) return null
+  if (configs.length === 0) return undefined
+  const namespace = findGatekeeperNamespace(source)
+  const config = configs.find(item => identityOf(item).namespace === (namespace ?? defaultNamespace))
+  return config ?? (namespace === null ? null : undefined)
 }
 
 /** The namespaces that each `spec.match` entry excludes from a Gatekeeper process, such as `audit`. */
@@ -65,8 +75,11 @@ export const getConfigExemptions = (
     ? null
     : toNameConditions('Gatekeeper’s Config', getExcludedNamespaces(config, process).flat(), true)
 
-export function createConfigMatcher(config: KubeObject | null | undefined, process: string): Matcher {
-  const gatekeeperNamespace = textAt(config, 'metadata', 'namespace') || 'gatekeeper-system'
+export function createConfigMatcher(
+  config: KubeObject | null | undefined,
+  process: string,
+  gatekeeperNamespace = defaultNamespace,
+): Matcher {
   const ref = {
     resource: { group: configGroup, version: 'v1alpha1', resource: 'configs' },
     namespace: gatekeeperNamespace,

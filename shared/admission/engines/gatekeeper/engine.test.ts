@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type KubeObject, objectOf } from '#shared/kube/index.ts'
 import {
   createEngineTestCluster,
@@ -162,18 +162,43 @@ test.each(['Assign', 'ModifySet', 'AssignImage', 'AssignMetadata'])(
   },
 )
 
-test('reports a workload that an ExpansionTemplate expands as not evaluated', () => {
-  const spec = {
-    applyTo: [{ groups: ['apps'], versions: ['v1'], kinds: ['Deployment'] }],
-    generatedGVK: { version: 'v1', kind: 'Pod' },
-  }
-  const expansion = createObject('expansion.gatekeeper.sh/v1beta1', 'ExpansionTemplate', 'pods', { spec })
-  expect(
-    evaluate(
-      [template(), constraint({ match: { kinds: [{ kinds: ['Pod'] }] } }), expansion],
-      createRequest(deployment()),
-    ),
-  ).toMatchObject([{ outcome: 'notEvaluated' }])
+describe('expansion', () => {
+  const expansion = (spec: object = {}): KubeObject =>
+    createObject('expansion.gatekeeper.sh/v1beta1', 'ExpansionTemplate', 'pods', {
+      spec: {
+        applyTo: [{ groups: ['apps'], versions: ['v1'], kinds: ['Deployment'] }],
+        templateSource: 'spec.template',
+        generatedGVK: { version: 'v1', kind: 'Pod' },
+        ...spec,
+      },
+    })
+  const policy = [template(), constraint({ match: { kinds: [{ kinds: ['Pod'] }] } })]
+  const mutator = createObject('mutations.gatekeeper.sh/v1', 'AssignMetadata', 'team', {
+    spec: { match: { kinds: [{ kinds: ['Pod'] }] } },
+  })
+  const cycle = expansion({
+    generatedGVK: { group: 'apps', version: 'v1', kind: 'Deployment' },
+    templateSource: 'spec',
+  })
+
+  test.each<[string, readonly KubeObject[], object, object]>([
+    ['fails', [expansion()], {}, { outcome: 'fail', messages: ['[Implied by pods] missing team'] }],
+    ['passes', [expansion()], { team: 'web' }, { outcome: 'pass' }],
+    ['has its own action', [expansion({ enforcementAction: 'warn' })], {}, { actions: ['Warn'] }],
+    ['is missing', [expansion({ templateSource: 'spec.pod' })], {}, { outcome: 'notEvaluated' }],
+    ['may be mutated', [expansion(), mutator], {}, { outcome: 'notEvaluated' }],
+    ['has an unknown field', [expansion({ filter: {} })], {}, { outcome: 'notEvaluated' }],
+    ['is part of a cycle', [expansion(), cycle], { team: 'web' }, { outcome: 'notEvaluated' }],
+  ])('reviews a derived Pod that %s', (_, objects, labels, expected) => {
+    expect(evaluate([...policy, ...objects], createRequest(deployment(labels))).at(-1)).toMatchObject(
+      expected,
+    )
+  })
+
+  test('lists the expanded kinds, so that audits read them', () => {
+    const [check] = readEngines(createEngineTestCluster([...policy, expansion()])).policies[0]?.checks ?? []
+    expect(check?.resources.flatMap(({ resources }) => resources)).toEqual(['pods', 'deployments'])
+  })
 })
 
 test('reads constraints as bindings, with readiness and generated names', () => {

@@ -22,12 +22,19 @@ import type {
   Readiness,
 } from '../model.ts'
 import { memoizeByObject, mismatchToOutcome, notEvaluated } from '../outcomes.ts'
-import { createConfigMatcher, getConfigExemptions, readConfig, readInventory } from './config.ts'
+import { findUnknownField, guardUnknownField } from '../unknownFields.ts'
+import {
+  createConfigMatcher,
+  findGatekeeperNamespace,
+  getConfigExemptions,
+  readConfig,
+  readInventory,
+} from './config.ts'
+import { findRelevantTemplates, getExpandedResources, reviewDerivedObjects } from './expansion.ts'
 import {
   appliesTo,
   createMatcher,
   createNamespaceMatcher,
-  matchesKinds,
   toNamespaceConditions,
   toResourceRules,
 } from './match.ts'
@@ -74,33 +81,6 @@ function getReadiness(object: KubeObject): Readiness {
   return { state: created === true || podStatuses.length > 0 ? 'ready' : 'unknown', errors }
 }
 
-/** Constraints also apply to the objects that an ExpansionTemplate derives from a workload. */
-function checkExpansions(
-  match: Fields,
-  { installation, request, matchInput }: EngineContext,
-): CheckOutcome | null {
-  const expansion = installation.expansions.find(item => {
-    const generated = at(item, 'spec', 'generatedGVK')
-    const kind = {
-      group: textAt(generated, 'group'),
-      version: textAt(generated, 'version'),
-      kind: textAt(generated, 'kind'),
-    }
-    return appliesTo(at(item, 'spec', 'applyTo'), request.kind) && matchesKinds(match, kind)
-  })
-  if (
-    expansion === undefined ||
-    match.source === 'Original' ||
-    createNamespaceMatcher(match)(matchInput)?.type === 'no'
-  )
-    return null
-  const name = textAt(expansion, 'metadata', 'name')
-  return notEvaluated(
-    `ExpansionTemplate ${name} derives objects from this workload, which Gatehouse does not evaluate.`,
-    '',
-  )
-}
-
 /** A constraint applies if it matches the new or the old object. */
 function matchNewOrOldObject(matcher: Matcher, { matchInput, request }: EngineContext): Mismatch | null {
   const mismatch = matcher(matchInput)
@@ -114,14 +94,34 @@ function matchNewOrOldObject(matcher: Matcher, { matchInput, request }: EngineCo
   return oldMismatch?.type === 'no' ? mismatch : oldMismatch
 }
 
-function createConstraintCheck(constraint: EngineResource, code: TemplateCode): EngineCheck {
+const knownConstraintFields = {
+  '': 'enforcementAction match parameters scopedEnforcementActions',
+  match: 'excludedNamespaces kinds labelSelector name namespaceSelector namespaces scope source',
+  'match.kinds': 'apiGroups kinds',
+  scopedEnforcementActions: 'action enforcementPoints',
+}
+
+function createConstraintCheck(
+  constraint: EngineResource,
+  code: TemplateCode,
+  allExpansions: readonly KubeObject[],
+): EngineCheck {
   const { kind, ref, object } = constraint
   const spec = fieldsOf(object.spec)
   const match = fieldsOf(spec.match)
   const matcher = createMatcher(match)
   const admissionActions = getActions(spec, enforcementPointNames.admission)
   const source = { kind, ref }
-  return {
+  const expansions = findRelevantTemplates(match, allExpansions)
+  const matchNamespace = createNamespaceMatcher(match)
+  const review = (context: EngineContext, actions: readonly EngineAction[]): CheckOutcome => {
+    const mismatch = matchNewOrOldObject(matcher, context)
+    return {
+      ...(mismatch === null ? code.run(object, context) : { ...mismatchToOutcome(mismatch), source }),
+      actions,
+    }
+  }
+  const check: EngineCheck = {
     rule: code.rule,
     binding: {
       ...constraint,
@@ -129,28 +129,27 @@ function createConstraintCheck(constraint: EngineResource, code: TemplateCode): 
       generatedNames: [`gatekeeper-${kind.toLowerCase()}-${ref.name}`, `gatekeeper-${ref.name}`],
     },
     actions: [admissionActions, getActions(spec, 'vap.k8s.io')].find(item => item.length > 0) ?? ['Audit'],
-    resources: toResourceRules(match.kinds, match),
+    resources: [...toResourceRules(match.kinds, match), ...getExpandedResources(expansions)],
     namespaces: toNamespaceConditions(match),
     webhook: { phase: 'validating', path: '/v1/admit' },
     evaluate: context => {
       const point = enforcementPointNames[context.enforcementPoint]
       const actions = getActions(spec, point)
-      if (actions.length === 0)
-        return [
-          {
-            ...mismatchToOutcome(
-              noMatch('spec.scopedEnforcementActions', `The constraint has no action for ${point}.`),
-            ),
-            source,
-          },
-        ]
-      const mismatch = matchNewOrOldObject(matcher, context)
-      const outcome =
-        mismatch === null ? code.run(object, context) : { ...mismatchToOutcome(mismatch), source }
-      const expansionOutcome = outcome.outcome === 'fail' ? null : checkExpansions(match, context)
-      return [{ ...(expansionOutcome ?? outcome), actions }]
+      if (actions.length === 0) {
+        const reason = `The constraint has no action for ${point}.`
+        return [{ outcome: 'notMatched', field: 'spec.scopedEnforcementActions', reason, source }]
+      }
+      const outcome = review(context, actions)
+      if (expansions.length === 0 || matchNamespace(context.matchInput)?.type === 'no') return [outcome]
+      const derived = reviewDerivedObjects(expansions, context, (derivedContext, template) => {
+        const override = textAt(template, 'spec', 'enforcementAction')
+        return review(derivedContext, override === '' ? actions : [actionNames.get(override) ?? 'Audit'])
+      })
+      const matched = [outcome, ...derived].filter(item => item.outcome !== 'notMatched')
+      return matched.length > 0 ? matched : [outcome]
     },
   }
+  return guardUnknownField(check, code.unknownField ?? findUnknownField(spec, 'spec', knownConstraintFields))
 }
 
 const policyDefaults = {
@@ -164,13 +163,19 @@ const readTemplate = memoizeByObject(({ object }: EngineResource) => {
   const code = readCode(object)
   return {
     code,
-    getCheck: memoizeByObject((constraint: EngineResource) => createConstraintCheck(constraint, code)),
+    getCheck: memoizeByObject((constraint: EngineResource) => createConstraintCheck(constraint, code, [])),
   }
 })
 
-function toTemplatePolicy(template: EngineResource, constraints: readonly EngineResource[]): EnginePolicy {
+function toTemplatePolicy(
+  template: EngineResource,
+  constraints: readonly EngineResource[],
+  expansions: readonly KubeObject[],
+): EnginePolicy {
   const { code, getCheck } = readTemplate(template)
-  const checks = constraints.map(getCheck)
+  const checks = constraints.map(item =>
+    expansions.length === 0 ? getCheck(item) : createConstraintCheck(item, code, expansions),
+  )
   const name = `gatekeeper-${template.ref.name}`
   return {
     ...template,
@@ -186,7 +191,11 @@ function toTemplatePolicy(template: EngineResource, constraints: readonly Engine
   }
 }
 
-function createPlaceholderPolicy(kind: string, constraints: readonly EngineResource[]): EnginePolicy {
+function createPlaceholderPolicy(
+  kind: string,
+  constraints: readonly EngineResource[],
+  expansions: readonly KubeObject[],
+): EnginePolicy {
   const name = kind.toLowerCase()
   const resource = { group: templateGroup, version: 'v1', resource: 'constrainttemplates' }
   const object = { apiVersion: apiVersionOf(resource), kind: 'ConstraintTemplate', metadata: { name } }
@@ -196,8 +205,8 @@ function createPlaceholderPolicy(kind: string, constraints: readonly EngineResou
     run: () => notEvaluated(`The constraint matches, but ConstraintTemplate ${name} is not loaded.`, ''),
   }
   return {
-    ...toTemplatePolicy(template, []),
-    checks: constraints.map(item => createConstraintCheck(item, code)),
+    ...toTemplatePolicy(template, [], []),
+    checks: constraints.map(item => createConstraintCheck(item, code, expansions)),
   }
 }
 
@@ -281,7 +290,9 @@ export const gatekeeper: PolicyEngine = {
     const getObjectsInGroup = (group: string): readonly EngineResource[] =>
       objects.filter(({ ref }) => ref.resource.group === group)
     const constraints = Map.groupBy(getObjectsInGroup(constraintGroup), ({ kind }) => kind)
+    const expansions = getObjectsInGroup(expansionGroup).map(({ object }) => object)
     const getConfig = once(() => readConfig(source))
+    const getNamespace = once(() => findGatekeeperNamespace(source))
     const getConstraintKind = ({ object }: EngineResource): string =>
       textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
     const definedKinds = new Set(getObjectsInGroup(templateGroup).map(getConstraintKind))
@@ -290,19 +301,25 @@ export const gatekeeper: PolicyEngine = {
       policies: [
         ...getObjectsInGroup(mutationGroup).map(toMutatorPolicy),
         ...getObjectsInGroup(templateGroup).map(template =>
-          toTemplatePolicy(template, constraints.get(getConstraintKind(template)) ?? []),
+          toTemplatePolicy(template, constraints.get(getConstraintKind(template)) ?? [], expansions),
         ),
       ],
       placeholderPolicies: [...constraints].flatMap(([kind, constraintsOfKind]) =>
-        definedKinds.has(kind) ? [] : createPlaceholderPolicy(kind, constraintsOfKind),
+        definedKinds.has(kind) ? [] : createPlaceholderPolicy(kind, constraintsOfKind, expansions),
       ),
       exceptions: [],
       filter: (check, point) =>
         point === 'test'
           ? matchAll
-          : createConfigMatcher(getConfig(), point === 'audit' ? 'audit' : getProcessName(check)),
+          : createConfigMatcher(
+              getConfig(),
+              point === 'audit' ? 'audit' : getProcessName(check),
+              getNamespace() ?? undefined,
+            ),
       getExemptions: check => getConfigExemptions(getConfig(), getProcessName(check)),
-      expansions: getObjectsInGroup(expansionGroup).map(({ object }) => object),
+      version: () => null,
+      exceptionNamespace: () => '',
+      expansions,
       inventory: once(() => readInventory(source, isOffline)),
     }
   },

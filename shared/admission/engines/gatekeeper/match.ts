@@ -118,9 +118,13 @@ export function createMatcher(match: Fields): Matcher {
             ? null
             : notListed('spec.match.name', [name], objectName)
         }),
-    match.source === 'Generated'
-      ? () => noMatch('spec.match.source', 'spec.match.source selects only generated objects.')
-      : matchAll,
+    ({ isGenerated }) =>
+      match.source === (isGenerated ? 'Original' : 'Generated')
+        ? noMatch(
+            'spec.match.source',
+            `spec.match.source selects only ${isGenerated ? 'original' : 'generated'} objects.`,
+          )
+        : null,
   ])
 }
 

@@ -15,12 +15,16 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
+import { notListed } from '../matcher.ts'
 import type { CheckOutcome, EngineContext, EngineRule } from '../model.ts'
-import { compileAsNative, evaluateAsNative, readExpressions } from '../outcomes.ts'
+import { compileAsNative, evaluateAsNative, mismatchToOutcome, readExpressions } from '../outcomes.ts'
+import { findUnknownField } from '../unknownFields.ts'
 import { createRegoRunner } from './rego.ts'
 
 export interface TemplateCode {
   readonly rule: EngineRule
+  /** The first field of the template that Gatehouse does not know. */
+  readonly unknownField?: string | undefined
   run(constraint: KubeObject, context: EngineContext): CheckOutcome
 }
 
@@ -31,6 +35,14 @@ const builtInVariables = [
     expression: 'has(params.spec) && has(params.spec.parameters) ? params.spec.parameters : null',
   },
 ]
+
+const knownFields = {
+  '': 'crd targets',
+  targets: 'code libs operations rego target',
+  'targets.code': 'engine source',
+  'targets.code.source':
+    'failurePolicy generateVAP libs matchCondition matchConditions rego validations variables version',
+}
 
 export function readCode(template: KubeObject): TemplateCode {
   const [target] = listAt(template, 'spec', 'targets')
@@ -43,17 +55,23 @@ export function readCode(template: KubeObject): TemplateCode {
   const { rule, run } = celIndex >= 0 ? readCelCode(source, field) : readRegoCode(source, field)
   const schema = at(template, 'spec', 'crd', 'spec', 'validation', 'openAPIV3Schema')
   const defaultedConstraints = new WeakMap<KubeObject, KubeObject>()
+  const operations = stringsOf(at(target, 'operations'))
+  const isLimited = operations.length > 0 && !operations.includes('*')
   return {
     rule,
+    unknownField: findUnknownField(template.spec, 'spec', knownFields),
     run: (constraint, context) => {
+      const { enforcementPoint, request } = context
+      if (isLimited && enforcementPoint === 'admission' && !operations.includes(request.operation))
+        return mismatchToOutcome(notListed('spec.targets[0].operations', operations, request.operation))
       const defaultedConstraint =
         defaultedConstraints.get(constraint) ?? withDefaultParameters(constraint, schema)
       defaultedConstraints.set(constraint, defaultedConstraint)
-      const hasNoOperation = context.isBareObject === true || context.enforcementPoint === 'audit'
+      const hasNoOperation = context.isBareObject === true || enforcementPoint === 'audit'
       const operation = '' as TraceRequest['operation']
       return run(
         defaultedConstraint,
-        hasNoOperation ? { ...context, request: { ...context.request, operation } } : context,
+        hasNoOperation ? { ...context, request: { ...request, operation } } : context,
       )
     },
   }

@@ -43,6 +43,12 @@ function mapStrings(value: unknown, transform: (text: string) => string): unknow
 
 const hasPod = (kinds: readonly string[]): boolean => kinds.some(kind => parseKind(kind).kind === 'Pod')
 
+/** Only a bare kind starts autogen: `v1/Pod` and `Pod/exec` do not. */
+const namesPodOrController = (rule: unknown): boolean =>
+  [at(rule, 'match'), at(rule, 'exclude')]
+    .flatMap(kindsOf)
+    .some(name => name === 'Pod' || legacyControllers.some(({ kind }) => kind === name))
+
 function preventsAutogen(rule: unknown): boolean {
   const mutations = [at(rule, 'mutate'), ...listAt(rule, 'mutate', 'foreach')]
   if (isSet(rule, 'generate') || mutations.some(item => textAt(item, 'patchesJson6902') !== '')) return true
@@ -62,8 +68,9 @@ export function getLegacyAutogenTargets(policy: KubeObject, rule: Fields): reado
   if (!hasPod(kindsOf(rule.match)) || (excludedKinds.length > 0 && !hasPod(excludedKinds))) return []
   if (textAt(rule, 'name').startsWith('autogen-') || listAt(policy, 'spec', 'rules').some(preventsAutogen))
     return []
+  if (!listAt(policy, 'spec', 'rules').some(namesPodOrController)) return []
   const controllerNames = at(policy, 'metadata', 'annotations', 'pod-policies.kyverno.io/autogen-controllers')
-  if (typeof controllerNames !== 'string' || controllerNames === 'all') return legacyControllers
+  if (typeof controllerNames !== 'string') return legacyControllers
   return legacyControllers.filter(({ kind }) => controllerNames.split(',').includes(kind))
 }
 
@@ -117,8 +124,12 @@ export function getCelAutogenTargets(spec: Fields): readonly AutogenTarget[] {
   })
 }
 
-export function rewriteValidatingSpec(spec: Fields, target: AutogenTarget): Fields {
-  const pattern = /(object|oldObject)\.(spec|metadata)(?!\.namespace\b)/g
+/** Before 1.19, Kyverno also moves `metadata.namespace` into the Pod template. */
+export function rewriteValidatingSpec(spec: Fields, target: AutogenTarget, minor: number): Fields {
+  const pattern =
+    minor < 19
+      ? /(object|oldObject)\.(spec|metadata)/g
+      : /(object|oldObject)\.(spec|metadata)(?!\.namespace\b)/g
   return fieldsOf(mapStrings(spec, text => text.replace(pattern, `$1.${getTemplatePath(target)}.$2`)))
 }
 

@@ -2,8 +2,8 @@
 
 import { matchPolicy } from '#shared/admission/matching/policy.ts'
 import { getMutationPath, type Policy, readPolicy } from '#shared/admission/model/policies.ts'
-import { toSelectorConditions } from '#shared/admission/model/selectors.ts'
-import { once } from '#shared/async/index.ts'
+import { readSelector, toSelectorConditions } from '#shared/admission/model/selectors.ts'
+import { getOrCreate, once } from '#shared/async/index.ts'
 import { at, type Fields, fieldsOf, isSet, listAt, stringsOf } from '#shared/kube/index.ts'
 import { type Mismatch, noMatch } from '../matcher.ts'
 import type {
@@ -22,7 +22,7 @@ import {
   rewriteValidatingSpec,
 } from './autogen.ts'
 import { withExceptions } from './exceptions.ts'
-import { compileProgram, runProgram } from './program.ts'
+import { type AllowLists, compileProgram, type Program, runProgram } from './program.ts'
 import { createOwnNamespaceMatcher, getOwnNamespaceConditions } from './spec.ts'
 
 interface KindTraits {
@@ -164,11 +164,8 @@ function createRunner(
           'spec',
         ),
       )
-  const rewrite = type === 'validate' ? rewriteValidatingSpec : rewriteMutatingSpec
   const getProgram = once(() => compileProgram(spec, type))
-  const autogenPrograms = new Map(
-    controllers.map(item => [item, once(() => compileProgram(rewrite(spec, item), type))]),
-  )
+  const runAutogen = createAutogenRunner(spec, type)
   return context =>
     withExceptions(context, '', allowLists => {
       const controller = controllers.find(({ resource }) => resource === context.request.resource.resource)
@@ -176,14 +173,41 @@ function createRunner(
         return notEvaluated('Gatehouse does not evaluate autogen for custom controllers.', 'spec.autogen')
       if (isSet(spec, 'targetMatchConstraints'))
         return notEvaluated('The policy mutates other objects.', 'spec.targetMatchConstraints')
-      const outcome = runProgram(
-        ((controller && autogenPrograms.get(controller)) ?? getProgram)(),
-        context,
-        allowLists,
-      )
+      const outcome = controller
+        ? runAutogen(controller, context, allowLists)
+        : runProgram(getProgram(), context, allowLists)
       // With server-side apply, Kyverno accepts patches that the API server's merge rejects.
       const couldSucceed =
         outcome.outcome === 'error' && at(spec, 'evaluation', 'useServerSideApply') === true
       return couldSucceed ? notEvaluated('The policy uses server-side apply.', outcome.field) : outcome
     })
+}
+
+/** Autogen changed in Kyverno 1.19. If the version is unknown, both behaviors must agree. */
+function createAutogenRunner(
+  spec: Fields,
+  type: Program['type'],
+): (target: AutogenTarget, context: EngineContext, allowLists: AllowLists) => CheckOutcome {
+  const rewrite = type === 'validate' ? rewriteValidatingSpec : rewriteMutatingSpec
+  const programs = new Map<string, Program>()
+  const field = 'spec.matchConstraints.namespaceSelector'
+  const hasNamespaceSelector =
+    readSelector(at(spec, 'matchConstraints', 'namespaceSelector')).requirements.length > 0
+  return (target, context, allowLists) => {
+    const run = (minor: number): CheckOutcome => {
+      if (minor < 19 && hasNamespaceSelector)
+        return {
+          outcome: 'notMatched',
+          field,
+          reason: 'Before Kyverno 1.19, a namespaceSelector turns off autogen.',
+        }
+      const compile = (): Program => compileProgram(rewrite(spec, target, minor), type)
+      return runProgram(getOrCreate(programs, `${target.kind} ${minor}`, compile), context, allowLists)
+    }
+    const minor = context.installation.version()
+    const outcome = run(minor ?? 19)
+    return minor !== null || run(18).outcome === outcome.outcome
+      ? outcome
+      : notEvaluated('The result depends on Kyverno’s version, which is unknown.', 'spec.autogen')
+  }
 }

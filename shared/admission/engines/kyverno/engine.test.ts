@@ -301,7 +301,7 @@ describe('exceptions', () => {
     }
     const objects = [
       legacyPolicy(),
-      exceptionsEnabledDeployment,
+      kyvernoDeployment('--enablePolicyException=true', '--exceptionNamespace=*'),
       createObject('kyverno.io/v2', 'PolicyException', 'web', { spec }, { namespace: 'shop' }),
     ]
     expect(evaluate(objects)).toMatchObject([{ outcome: 'skip', source: { kind: 'PolicyException' } }])

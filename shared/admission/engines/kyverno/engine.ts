@@ -4,9 +4,12 @@ import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { matchAll } from '../matcher.ts'
 import type { EnginePolicy, EngineResource, EngineResult, PolicyEngine, Readiness } from '../model.ts'
 import { memoizeByObject } from '../outcomes.ts'
+import { guardUnknownField } from '../unknownFields.ts'
 import { celKinds, getBaseKind, readCelChecks } from './celPolicy.ts'
-import { findKyvernoNamespace, readConfig, readExceptionFlags } from './config.ts'
+import { readConfig } from './config.ts'
+import { getExceptionNamespace, readController } from './controller.ts'
 import { findTargets, readException } from './exceptions.ts'
+import { findUnknownKyvernoField } from './fields.ts'
 import { readLegacyChecks } from './legacy.ts'
 import { failurePolicyOf, isLegacy } from './spec.ts'
 
@@ -35,7 +38,9 @@ const generatedNamePrefixes = new Map([
 
 const readKyvernoPolicy = memoizeByObject((resource: EngineResource): EnginePolicy => {
   const { kind, ref, object } = resource
-  const checks = isLegacy(resource) ? readLegacyChecks(resource) : readCelChecks(resource)
+  const unknownField = findUnknownKyvernoField(resource)
+  const readChecks = isLegacy(resource) ? readLegacyChecks : readCelChecks
+  const checks = readChecks(resource).map(check => guardUnknownField(check, unknownField))
   const prefix = checks.some(({ rule }) => rule.language === 'cel')
     ? generatedNamePrefixes.get(kind)
     : undefined
@@ -102,12 +107,13 @@ export const kyverno: PolicyEngine = {
     /^kyverno-resource-(validating|mutating)-webhook-cfg/.test(configuration),
   buildResponse: respond,
   read: (objects, source, isOffline) => {
-    const getNamespace = once(() => findKyvernoNamespace(source))
-    const getExceptionFilter = once(() => readExceptionFlags(source, getNamespace()))
-    const getConfig = once(() => readConfig(source, getNamespace()))
+    const getController = once(() => readController(source))
+    const getConfig = once(() => readConfig(source, getController()))
+    const exceptionNamespace = (isLegacyKind: boolean): string | null =>
+      isOffline ? '*' : getExceptionNamespace(getController(), isLegacyKind)
     const exceptions = objects
       .filter(({ kind }) => kind === 'PolicyException')
-      .map(resource => readException(resource, isOffline || getExceptionFilter()(resource.ref.namespace)))
+      .map(resource => readException(resource, exceptionNamespace(isLegacy(resource))))
     const policies = objects
       .filter(({ kind }) => kind !== 'PolicyException')
       .map(resource => {
@@ -123,6 +129,8 @@ export const kyverno: PolicyEngine = {
       filter: (_check, enforcementPoint) =>
         enforcementPoint === 'admission' ? getConfig().filter : matchAll,
       getExemptions: () => getConfig().exemptions,
+      version: () => getController().minor,
+      exceptionNamespace,
       expansions: [],
       inventory: () => ({ json: '{}', hasSecrets: false }),
     }

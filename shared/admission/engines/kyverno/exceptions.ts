@@ -2,12 +2,17 @@
 import { at, fieldsOf, isSet, listAt, matchesName, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
 import type { CheckOutcome, EngineContext, EngineException, EngineResource } from '../model.ts'
 import { memoizeByObject, notEvaluated } from '../outcomes.ts'
-import { readMatch } from './match.ts'
+import { findUnknownKyvernoField } from './fields.ts'
+import { readExceptionMatch } from './match.ts'
 import { type AllowLists, compileProgram, runProgram } from './program.ts'
-import { isLegacy } from './spec.ts'
+import { failurePolicyOf, isLegacy } from './spec.ts'
 
-export function readException(resource: EngineResource, isEnabled: boolean | null): EngineException {
-  const { object } = resource
+export function readException(resource: EngineResource, allowedNamespace: string | null): EngineException {
+  const { object, ref } = resource
+  const isEnabled =
+    allowedNamespace === null
+      ? null
+      : allowedNamespace !== '' && ['*', ref.namespace].includes(allowedNamespace)
   const targets = listAt(object, 'spec', isLegacy(resource) ? 'exceptions' : 'policyRefs').map(entry => ({
     kind: textAt(entry, 'kind'),
     name: textAt(entry, 'policyName') || textAt(entry, 'name'),
@@ -27,24 +32,37 @@ export function findTargets(exception: EngineException, policy: EngineResource):
 }
 
 const getMatcher = memoizeByObject(({ object }: EngineResource) =>
-  readMatch(at(object, 'spec', 'match'), 'spec.match'),
+  readExceptionMatch(at(object, 'spec', 'match')),
 )
 
 const compileConditions = memoizeByObject(({ object }: EngineResource) =>
   compileProgram({ matchConditions: listAt(object, 'spec', 'matchConditions') }, 'validate'),
 )
 
-/** Whether the exception exempts the request from the rule. Null if that cannot be determined. */
-function isExempt(exception: EngineException, ruleName: string, context: EngineContext): boolean | null {
-  const { object, expiresAt, isEnabled } = exception
+const getUnknownField = memoizeByObject((exception: EngineResource) => ({
+  path: findUnknownKyvernoField(exception),
+}))
+
+/**
+ * Whether the exception exempts the request from the rule. Null if that cannot be determined. If one of its match
+ * conditions fails, returns the error, which becomes the policy's outcome.
+ */
+function isExempt(
+  exception: EngineException,
+  ruleName: string,
+  context: EngineContext,
+): boolean | null | CheckOutcome {
+  const { object, expiresAt, isEnabled, kind, ref } = exception
   if (isEnabled === false || (expiresAt !== null && expiresAt <= context.cluster.now)) return false
+  if (getUnknownField(exception).path !== undefined) return null
   if (!isLegacy(exception)) {
-    const { outcome } = runProgram(compileConditions(exception), context, {
-      allowedImages: [],
-      allowedValues: [],
-    })
-    if (outcome === 'skip') return false
-    return outcome === 'pass' ? isEnabled : null
+    const result = runProgram(compileConditions(exception), context, { allowedImages: [], allowedValues: [] })
+    if (result.outcome === 'skip') return false
+    if (result.outcome !== 'error') return result.outcome === 'pass' ? isEnabled : null
+    if (failurePolicyOf(context.policy.object) === 'Ignore') return false
+    const reason = `A match condition of PolicyException ${ref.namespace}/${ref.name} fails. ${result.reason}`
+    const outcome = isEnabled ? { ...result, reason } : notEvaluated(reason, result.field)
+    return { ...outcome, expressions: [], source: { kind, ref } }
   }
   if (
     !findTargets(exception, context.policy).some(({ rules }) =>
@@ -71,6 +89,7 @@ export function withExceptions(
   for (const exception of context.policy.exceptions) {
     const result = isExempt(exception, ruleName, context)
     if (result === null) uncertainException ??= exception
+    else if (typeof result === 'object') return result
     if (result !== true) continue
     const { kind, ref, object } = exception
     const spec = fieldsOf(object.spec)

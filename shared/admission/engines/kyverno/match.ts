@@ -1,5 +1,6 @@
 /** `match` and `exclude` of Kyverno's legacy kinds. Source: kyverno, pkg/engine/utils/match.go. */
 
+import { allOperations } from '#shared/admission/model/rules.ts'
 import {
   type NamespaceCondition,
   readSelector,
@@ -38,6 +39,8 @@ import {
 } from '../matcher.ts'
 import { toNameConditions } from '../outcomes.ts'
 
+export const unknownRoles = 'RoleBindings or a Kyverno version that could not be read'
+
 export interface KindSelector {
   readonly group: string
   readonly version: string
@@ -59,7 +62,11 @@ export function parseKind(text: string): KindSelector {
   return { group, version, kind, subresource }
 }
 
-export function matchesKind(selector: KindSelector, { kind, subresource }: TraceRequest): boolean {
+export function matchesKind(
+  selector: KindSelector,
+  kind: TraceRequest['kind'],
+  subresource: string,
+): boolean {
   return (
     matchesName(selector.kind, kind.kind) &&
     matchesName(selector.group, kind.group) &&
@@ -91,6 +98,19 @@ export function readMatch(block: unknown, field: string): Matcher {
   return listAt(block, 'any').length > 0 ? anyOf(filters) : allOf(filters)
 }
 
+/** An exception's `operations` have no effect. Source: kyverno, pkg/engine/utils/exceptions.go. */
+export function readExceptionMatch(block: unknown): Matcher {
+  const withAllOperations = (filter: unknown): unknown =>
+    listAt(filter, 'resources', 'operations').length === 0
+      ? filter
+      : {
+          ...fieldsOf(filter),
+          resources: { ...fieldsOf(at(filter, 'resources')), operations: allOperations },
+        }
+  const [any, all] = ['any', 'all'].map(key => listAt(block, key).map(withAllOperations))
+  return readMatch({ any, all }, 'spec.match')
+}
+
 export function readExclude(block: unknown, field: string): Matcher {
   if (!isMapping(block)) return matchAll
   const read = (filter: Fields, path: string): Matcher => readFilter(filter, path, false)
@@ -108,12 +128,10 @@ function readFilter(filter: Fields, field: string, matchesWithoutUser: boolean):
 
 function createKindMatcher(kinds: readonly string[], field: string): Matcher {
   const selectors = kinds.map(parseKind)
-  return ({ request }) => {
-    const { kind, subresource } = request
+  return ({ resourceKind: kind, request: { subresource } }) => {
     // A rule for Pods also covers their ephemeral containers.
-    const alternatives =
-      subresource === 'ephemeralcontainers' ? [request, { ...request, subresource: '' }] : [request]
-    if (selectors.some(selector => alternatives.some(item => matchesKind(selector, item)))) return null
+    const alternatives = subresource === 'ephemeralcontainers' ? [subresource, ''] : [subresource]
+    if (selectors.some(selector => alternatives.some(item => matchesKind(selector, kind, item)))) return null
     const isOtherVersion = selectors.some(item => item.kind === kind.kind && item.version !== '*')
     const name = isOtherVersion ? `${apiVersionOf(kind)}/${kind.kind}` : kind.kind
     return notListed(field, kinds, subresource === '' ? name : `${name}/${subresource}`)
@@ -238,7 +256,7 @@ function createUserMatchers(filter: Fields, path: string, matchesWithoutUser: bo
         if (user.username === '' && user.groups.length === 0) return matchesWithoutUser ? null : mismatch
         if (key === 'subjects') return values.some(item => matchesSubject(item, user)) ? null : mismatch
         const roles = input.roles()
-        if (roles === null) return unknownMatch(field, 'RoleBindings that could not be read')
+        if (roles === null) return unknownMatch(field, unknownRoles)
         return roles[key].some(role => values.includes(role)) ? null : mismatch
       }
     })

@@ -53,6 +53,8 @@ export function compileProgram(spec: Fields, type: Program['type']): Program {
   return getOrCreate(programCache, `${type} ${toGoJson(spec)}`, () => compile(spec, type))
 }
 
+const getAnnotationPath = (index: number): string => `spec.auditAnnotations[${index}].valueExpression`
+
 function compile(spec: Fields, type: Program['type']): Program {
   const policy = readPolicy({ apiVersion: '', kind: '', metadata: { name: '' }, spec })
   const compiler = new PolicyCompiler({
@@ -69,7 +71,9 @@ function compile(spec: Fields, type: Program['type']): Program {
     recordIssues(`spec.variables[${index}].expression`, compiler.addVariable(name, expression))
   const expressions = {
     variables: compiler.variables,
-    auditAnnotations: [],
+    auditAnnotations: policy.auditAnnotations.map(({ valueExpression }, index) =>
+      recordIssues(getAnnotationPath(index), compiler.compile('auditAnnotation', valueExpression)),
+    ),
     matchConditions: policy.matchConditions.map(({ expression }, index) =>
       recordIssues(
         `spec.matchConditions[${index}].expression`,
@@ -148,7 +152,7 @@ export function runProgram(program: Program, context: EngineContext, allowLists:
     const outcome =
       checkConditions(program, celContext, context, expressions) ??
       run(program, celContext, context, expressions)
-    return { ...outcome, expressions }
+    return { ...(checkAuditAnnotations(program, celContext, context, outcome) ?? outcome), expressions }
   } catch (error) {
     if (!(error instanceof MissingDataError)) throw error
     return { ...notEvaluated(error.message, 'spec'), expressions }
@@ -247,6 +251,33 @@ function runValidations(
     return { outcome: 'fail', field, reason: message, messages: [message], ...evidence }
   }
   return { outcome: 'pass', field: 'spec.validations', reason: 'All validations pass.' }
+}
+
+/** An error in an audit annotation replaces a pass or a failure. */
+function checkAuditAnnotations(
+  program: Program,
+  celContext: EvaluationContext,
+  context: EngineContext,
+  { outcome }: CheckOutcome,
+): CheckOutcome | null {
+  if (program.auditAnnotations.length === 0 || (outcome !== 'pass' && outcome !== 'fail')) return null
+  const evaluator = new TracingEvaluator(celContext, costBudgets.auditAnnotations)
+  for (const [index, compiled] of program.auditAnnotations.entries()) {
+    const field = getAnnotationPath(index)
+    const result = evaluator.evaluate(compiled, field)
+    if (result.type === 'value' && typeof result.value === 'string') continue
+    if (result.type === 'value') return notEvaluated('The audit annotation is not a string.', field)
+    if (result.type === 'unknown') return unknownInputOutcome(result.reason, field, context)
+    const prefix = outcome === 'pass' ? 'failed to load context' : 'error'
+    const key = program.policy.auditAnnotations[index]?.key
+    return toErrorOutcome(
+      result.message,
+      field,
+      compiled,
+      `${prefix}: failed to evaluate auditAnnotation '${key}': `,
+    )
+  }
+  return null
 }
 
 function runMutations(

@@ -1,10 +1,15 @@
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { getListError, itemsOf, listAt, textAt } from '#shared/kube/index.ts'
-import type { Subject } from '#shared/rbac/request.ts'
 import type { UserRoles } from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
 
-/** The roles that are bound to a user in any namespace. Null if the bindings are not all known. */
-export function findUserRoles({ username, groups }: Subject, source: EngineObjects): UserRoles | null {
+/** The user's roles, or null if they are unknown. Source: kyverno, pkg/userinfo/roleRef.go. */
+export function findUserRoles(
+  request: TraceRequest,
+  source: EngineObjects,
+  getMinor: () => number | null,
+): UserRoles | null {
+  const { username, groups } = request.user
   const lists = ['RoleBinding', 'ClusterRoleBinding'].map(kind =>
     source.objects({ group: 'rbac.authorization.k8s.io', version: 'v1', kind, namespace: '', name: '' }),
   )
@@ -22,7 +27,13 @@ export function findUserRoles({ username, groups }: Subject, source: EngineObjec
     if (!isBound) continue
     const role = textAt(binding, 'roleRef', 'name')
     if (textAt(binding, 'roleRef', 'kind') === 'Role') roles.push(`${namespace}:${role}`)
-    else clusterRoles.push(role)
+    else if (namespace === '' || namespace === request.namespace) clusterRoles.push(role)
+    else {
+      // Before 1.18, a RoleBinding in any namespace counts.
+      const minor = getMinor()
+      if (minor === null) return null
+      if (minor < 18) clusterRoles.push(role)
+    }
   }
   return { roles, clusterRoles }
 }

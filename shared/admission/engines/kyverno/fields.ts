@@ -1,0 +1,73 @@
+/** The fields of Kyverno 1.19's CRDs that Gatehouse models, or that cannot affect a result. */
+
+import type { EngineResource } from '../model.ts'
+import { findUnknownField, type KnownFields } from '../unknownFields.ts'
+import { isLegacy } from './spec.ts'
+
+const resourceKeys = 'annotations kinds name names namespaceSelector namespaces operations selector'
+const filterKeys = 'clusterRoles resources roles subjects'
+
+const getMatchFields = (path: string): KnownFields => ({
+  [path]: `all any ${filterKeys}`,
+  [`${path}.all`]: filterKeys,
+  [`${path}.any`]: filterKeys,
+  [`${path}.resources`]: resourceKeys,
+  [`${path}.all.resources`]: resourceKeys,
+  [`${path}.any.resources`]: resourceKeys,
+})
+
+const overrideKeys = 'action namespaceSelector namespaces'
+const validationKeys = 'expression message messageExpression reason'
+const ruleKeys = 'apiGroups apiVersions operations resourceNames resources scope'
+
+const legacyPolicy: KnownFields = {
+  '': 'admission applyRules background emitWarning failurePolicy generateExisting generateExistingOnPolicyUpdate mutateExistingOnPolicyUpdate rules schemaValidation useServerSideApply validationFailureAction validationFailureActionOverrides webhookConfiguration webhookTimeoutSeconds',
+  validationFailureActionOverrides: overrideKeys,
+  webhookConfiguration: 'failurePolicy matchConditions timeoutSeconds',
+  rules:
+    'celPreconditions context exclude generate imageExtractors match mutate name preconditions reportProperties skipBackgroundRequests validate verifyImages',
+  ...getMatchFields('rules.match'),
+  ...getMatchFields('rules.exclude'),
+  'rules.validate':
+    'allowExistingViolations anyPattern assert cel deny failureAction failureActionOverrides foreach manifests message pattern podSecurity',
+  'rules.validate.failureActionOverrides': overrideKeys,
+  'rules.validate.cel': 'auditAnnotations expressions generate paramKind paramRef variables',
+  'rules.validate.cel.expressions': validationKeys,
+}
+
+const celPolicy: KnownFields = {
+  '': 'auditAnnotations autogen evaluation failurePolicy matchConditions matchConstraints mutations reinvocationPolicy targetMatchConditions targetMatchConstraints validationActions validations variables webhookConfiguration',
+  auditAnnotations: 'key valueExpression',
+  autogen: 'mutatingAdmissionPolicy podControllers validatingAdmissionPolicy',
+  'autogen.podControllers': 'controllers',
+  evaluation: 'admission background mode mutateExisting skipBackgroundRequests useServerSideApply',
+  matchConditions: 'expression name',
+  matchConstraints: 'excludeResourceRules matchPolicy namespaceSelector objectSelector resourceRules',
+  'matchConstraints.excludeResourceRules': ruleKeys,
+  'matchConstraints.resourceRules': ruleKeys,
+  mutations: 'applyConfiguration jsonPatch patchType',
+  validations: validationKeys,
+  variables: 'expression name',
+  webhookConfiguration: 'timeoutSeconds',
+}
+
+const legacyException: KnownFields = {
+  '': 'background conditions exceptions match podSecurity',
+  exceptions: 'policyName ruleNames',
+  ...getMatchFields('match'),
+}
+
+const celException: KnownFields = {
+  '': 'allowedValues evaluationMode expiresAt images matchConditions policyRefs properties reportResult',
+  matchConditions: 'expression name',
+  policyRefs: 'kind name',
+}
+
+/** Kinds that Gatehouse never evaluates are not checked. */
+export function findUnknownKyvernoField(resource: EngineResource): string | undefined {
+  const find = (known: KnownFields): string | undefined =>
+    findUnknownField(resource.object.spec, 'spec', known)
+  if (resource.kind === 'PolicyException') return find(isLegacy(resource) ? legacyException : celException)
+  if (/^(Cluster)?Policy$/.test(resource.kind)) return find(legacyPolicy)
+  return /^(Namespaced)?(Validating|Mutating)Policy$/.test(resource.kind) ? find(celPolicy) : undefined
+}
