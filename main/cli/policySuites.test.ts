@@ -56,12 +56,13 @@ test.runIf(existsSync(archivePath('kyverno-policies')))(
       ),
       'psa-mpol/add-psa-labels: Expected fail, but got pass: The mutations apply.',
     ])
-    // The only passing case expects a non-matching rule to be skipped.
     expect(countOutcomes(results.filter(result => !isCel(result)))).toEqual({
-      passed: 1,
+      passed: 1288,
       failed: 5,
-      undetermined: 1358,
+      undetermined: 70,
     })
+    const undetermined = results.filter(({ outcome }) => outcome === 'undetermined')
+    expect(undetermined.filter(({ message }) => !/classic (mutate|generate) rules/.test(message))).toEqual([])
   },
 )
 

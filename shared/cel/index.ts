@@ -4,6 +4,7 @@
  */
 export { formatRuntimeType } from './check/types.ts'
 export { type CompiledExpression, expressionCostLimit } from './environment.ts'
+export { compareSemver } from './libraries/semver.ts'
 export { explain } from './run/explain.ts'
 export type { NodeObservation } from './run/frame.ts'
 export { childrenOf, type Expr } from './syntax/ast.ts'
@@ -12,6 +13,7 @@ export { getSourcePosition } from './syntax/issue.ts'
 export { describeValue } from './values/describe.ts'
 export { printDouble } from './values/numbers.ts'
 export { compilePattern } from './values/patterns.ts'
+export { formatGoDuration, parseDuration } from './values/time.ts'
 export {
   CelError,
   isError,

@@ -10,7 +10,7 @@ import type {
   TraceRequest,
   TraceStatus,
 } from '#shared/apiserver/request/types.ts'
-import type { JsonObject, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
+import type { Fields, JsonObject, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import type { Matcher, MatchInput, UserRoles } from './matcher.ts'
 
 export type EngineId = 'kyverno' | 'gatekeeper'
@@ -62,10 +62,7 @@ export interface EngineRule {
   /** The path in the policy, such as `spec.rules[0]`. */
   readonly field: string
   readonly type: 'validate' | 'mutate' | 'generate' | 'verifyImages' | 'delete'
-  /**
-   * `other` covers patterns, JMESPath and Gatekeeper's mutators. Gatehouse checks whether those rules apply
-   * but does not evaluate them.
-   */
+  /** `other` covers Kyverno's patterns and JMESPath, and Gatekeeper's mutators. */
   readonly language: 'cel' | 'rego' | 'other'
   readonly expressions: readonly EngineExpression[]
   /** The Pod controller kinds that Kyverno extends the rule to. */
@@ -151,6 +148,8 @@ export interface Installation {
    * unknown.
    */
   exceptionNamespace(isLegacy: boolean): string | null
+  /** The data of Kyverno's ConfigMap. Null if it could not be read. */
+  settings?(): Fields | null
   /** Gatekeeper's ExpansionTemplates. */
   readonly expansions: readonly KubeObject[]
   /** Gatekeeper's `data.inventory` as JSON, or why it is unknown. */
@@ -187,6 +186,8 @@ export interface EngineOptions {
   readonly isBareObject?: boolean
   /** Test data: registry metadata by image. */
   readonly images?: ReadonlyMap<string, unknown>
+  /** Test data: the variables of a Kyverno rule, by names such as `request.operation`. */
+  readonly values?: (policy: string, rule: string) => Fields
   /** Test data: the user's roles, instead of those from RoleBindings. */
   readonly roles?: UserRoles
 }

@@ -145,6 +145,12 @@ function compareParts(a: bigint | string, b: bigint | string): number {
   return typeof b === 'bigint' ? 1 : compareStrings(a, b)
 }
 
+/** Returns null unless both are strict semantic versions. */
+export function compareSemver(a: string, b: string): number | null {
+  const [left, right] = [parseStrictly(a), parseStrictly(b)]
+  return left instanceof CelError || right instanceof CelError ? null : compareVersions(left, right)
+}
+
 function compareVersions(a: Version, b: Version): number {
   for (const [index, value] of a.numbers.entries()) {
     const order = compareNumbers(value, b.numbers[index] ?? 0n)

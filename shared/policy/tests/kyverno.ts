@@ -12,6 +12,7 @@ import {
   isMapping,
   type KubeObject,
   listAt,
+  listOf,
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
@@ -102,7 +103,7 @@ function readSuiteContext(root: SuiteNode, source: SuiteSource): SuiteContext {
     username: textAt(userInfo, 'userInfo', 'username'),
     groups: stringsOf(at(userInfo, 'userInfo', 'groups')),
   }
-  const options = {
+  const sharedOptions = {
     enforcementPoint: 'test',
     images: new Map(
       listAt(context, 'spec', 'images').map(item => [textAt(item, 'image'), withImageDefaults(item)]),
@@ -111,6 +112,13 @@ function readSuiteContext(root: SuiteNode, source: SuiteSource): SuiteContext {
   } as const
   const evaluate = (resource: KubeObject, operation: Operation): readonly EngineResult[] => {
     const request = createTestRequest(cluster, resource, { operation, user })
+    const options = {
+      ...sharedOptions,
+      values: (policy: string, rule: string) => ({
+        ...getValues(values, policy, resource, rule),
+        'request.operation': operation,
+      }),
+    }
     const mutations = evaluateEngines(state, request, cluster, {
       ...options,
       select: (_, { rule }) => rule.type === 'mutate',
@@ -196,16 +204,30 @@ function readTestCases(entry: SuiteNode, suite: SuiteContext): readonly TestCase
 const qualifiedName = (object: KubeObject): string =>
   `${identityOf(object).namespace}/${identityOf(object).name}`
 
+/** The variables that a values file sets for all policies, for one resource and for one rule. */
+function getValues(values: Fields, policyName: string, resource: KubeObject, ruleName = ''): Fields {
+  const findByName = (parent: unknown, key: string, name: string): unknown =>
+    listAt(parent, key).find(item => textAt(item, 'name') === name)
+  const policy = findByName(values, 'policies', policyName)
+  const rule = findByName(policy, 'rules', ruleName)
+  // Like Kyverno, use the first of the `foreachValues` for all elements.
+  const loopValues = Object.entries(fieldsOf(at(rule, 'foreachValues'))).map(([name, list]) => [
+    name,
+    listOf(list)[0],
+  ])
+  return {
+    ...fieldsOf(values.globalValues),
+    ...fieldsOf(at(findByName(policy, 'resources', identityOf(resource).name), 'values')),
+    ...fieldsOf(at(rule, 'values')),
+    ...Object.fromEntries(loopValues),
+  }
+}
+
 function resolveOperation({ values }: SuiteContext, policy: EnginePolicy, resource: KubeObject): Operation {
-  const findByName = (list: readonly unknown[], name: string): unknown =>
-    list.find(item => textAt(item, 'name') === name)
   // Only deprecated policy kinds support per-resource values.
-  const resources = policy.isDeprecated
-    ? listAt(findByName(listAt(values, 'policies'), policy.ref.name), 'resources')
-    : []
-  const configured =
-    at(findByName(resources, identityOf(resource).name), 'values', 'request.operation') ??
-    at(values, 'globalValues', 'request.operation')
+  const configured = getValues(values, policy.isDeprecated ? policy.ref.name : '', resource)[
+    'request.operation'
+  ]
   return allOperations.find(item => item === configured) ?? 'CREATE'
 }
 

@@ -38,7 +38,9 @@ function mapStrings(value: unknown, transform: (text: string) => string): unknow
   if (typeof value === 'string') return transform(value)
   if (Array.isArray(value)) return value.map(item => mapStrings(item, transform))
   if (!isMapping(value)) return value
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapStrings(item, transform)]))
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [transform(key), mapStrings(item, transform)]),
+  )
 }
 
 const hasPod = (kinds: readonly string[]): boolean => kinds.some(kind => parseKind(kind).kind === 'Pod')
@@ -83,11 +85,21 @@ export function rewriteLegacyRule(rule: Fields, target: AutogenTarget): Fields {
     if (!hasPod(stringsOf(resources.kinds))) return block
     return { ...block, resources: { ...resources, kinds: [`${target.group}/v1/${target.kind}`] } }
   }
-  const rewritten = mapStrings(rule, text =>
-    text.replace(/(object|oldObject)\.(spec|metadata)/g, `$1.${getTemplatePath(target)}.$2`),
-  )
+  const path = getTemplatePath(target)
+  const references = isSet(rule, 'validate', 'cel')
+    ? /(object|oldObject)\.(spec|metadata)/g
+    : /(request\.(?:object|oldObject))\.(spec|metadata)/g
+  const rewritten = fieldsOf(mapStrings(rule, text => text.replace(references, `$1.${path}.$2`)))
+  const nest = (pattern: unknown): unknown =>
+    path.split('.').reduceRight((inner, key) => ({ [key]: inner }), pattern)
+  const { pattern, anyPattern } = fieldsOf(rewritten.validate)
+  const validate = {
+    ...fieldsOf(rewritten.validate),
+    ...(isMapping(pattern) && { pattern: nest(pattern) }),
+    ...(Array.isArray(anyPattern) && { anyPattern: anyPattern.map(nest) }),
+  }
   const name = `autogen-${target.kind === 'CronJob' ? 'cronjob-' : ''}${textAt(rule, 'name')}`.slice(0, 63)
-  return { ...fieldsOf(rewritten), name, match: retarget(rule.match), exclude: retarget(rule.exclude) }
+  return { ...rewritten, name, validate, match: retarget(rule.match), exclude: retarget(rule.exclude) }
 }
 
 /** The controllers that a CEL policy is extended to. Custom controllers have an empty `kind`. */

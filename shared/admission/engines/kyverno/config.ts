@@ -1,7 +1,14 @@
 /** The engine-wide exclusions in Kyverno's ConfigMap. */
 
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
-import { findObject, type KubeObject, matchesName, textAt } from '#shared/kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  findObject,
+  type KubeObject,
+  matchesName,
+  textAt,
+} from '#shared/kube/index.ts'
 import { type Matcher, type MatchInput, type Mismatch, matchAll, noMatch, unknownMatch } from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
 import { memoizeByObject, toNameConditions } from '../outcomes.ts'
@@ -9,6 +16,7 @@ import type { Controller } from './controller.ts'
 import { matchesKind, parseKind, unknownRoles } from './match.ts'
 
 export interface KyvernoConfig {
+  readonly settings: Fields | null
   readonly filter: Matcher
   readonly exemptions: readonly NamespaceCondition[] | null
 }
@@ -17,12 +25,17 @@ export function readConfig(source: EngineObjects, { namespace, configName }: Con
   const name = configName ?? 'kyverno'
   const lookup = findObject(source, { group: '', version: 'v1', kind: 'ConfigMap' }, namespace, name)
   if (lookup.state === 'found') return parseConfig(lookup)
-  if (lookup.state === 'absent' && configName !== null) return { filter: matchAll, exemptions: [] }
+  if (lookup.state === 'absent' && configName !== null)
+    return { settings: {}, filter: matchAll, exemptions: [] }
   const reason =
     lookup.state === 'absent'
       ? 'Kyverno’s Deployment is not loaded, so its resource filters are unknown.'
       : `Kyverno’s ConfigMap ${namespace}/${name} is not loaded, so its resource filters are unknown.`
-  return { filter: () => ({ type: 'unknown', field: 'data.resourceFilters', reason }), exemptions: null }
+  return {
+    settings: null,
+    filter: () => ({ type: 'unknown', field: 'data.resourceFilters', reason }),
+    exemptions: null,
+  }
 }
 
 const parseConfig = memoizeByObject(({ object }: { readonly object: KubeObject }): KyvernoConfig => {
@@ -60,6 +73,7 @@ const parseConfig = memoizeByObject(({ object }: { readonly object: KubeObject }
     .filter(({ kind, name }) => kind.group === '*' && kind.kind === '*' && name === '*')
     .map(item => item.namespace)
   return {
+    settings: fieldsOf(object.data),
     filter: cachedFilter,
     exemptions: toNameConditions('Kyverno’s resourceFilters', excludedNamespaces, true),
   }

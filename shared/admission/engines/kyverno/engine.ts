@@ -129,6 +129,7 @@ export const kyverno: PolicyEngine = {
       filter: (_check, enforcementPoint) =>
         enforcementPoint === 'admission' ? getConfig().filter : matchAll,
       getExemptions: () => getConfig().exemptions,
+      settings: () => (isOffline ? {} : getConfig().settings),
       version: () => getController().minor,
       exceptionNamespace,
       expansions: [],

@@ -1,5 +1,14 @@
 /** Kyverno PolicyExceptions, in the legacy `kyverno.io` group and in `policies.kyverno.io`. */
-import { at, fieldsOf, isSet, listAt, matchesName, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
+import {
+  at,
+  fieldsOf,
+  isMapping,
+  listAt,
+  matchesName,
+  stringsOf,
+  textAt,
+  timeAt,
+} from '#shared/kube/index.ts'
 import type { CheckOutcome, EngineContext, EngineException, EngineResource } from '../model.ts'
 import { memoizeByObject, notEvaluated } from '../outcomes.ts'
 import { findUnknownKyvernoField } from './fields.ts'
@@ -43,6 +52,14 @@ const getUnknownField = memoizeByObject((exception: EngineResource) => ({
   path: findUnknownKyvernoField(exception),
 }))
 
+/** What a validation rule of a ClusterPolicy or Policy adds to the matching of exceptions. */
+interface ClassicRule {
+  /** For such a rule, an exception with `podSecurity` exempts only the listed controls. */
+  readonly isPodSecurity: boolean
+  /** Returns null if the result is unknown. */
+  testConditions(conditions: unknown): boolean | null
+}
+
 /**
  * Whether the exception exempts the request from the rule. Null if that cannot be determined. If one of its match
  * conditions fails, returns the error, which becomes the policy's outcome.
@@ -51,6 +68,7 @@ function isExempt(
   exception: EngineException,
   ruleName: string,
   context: EngineContext,
+  classic: ClassicRule | undefined,
 ): boolean | null | CheckOutcome {
   const { object, expiresAt, isEnabled, kind, ref } = exception
   if (isEnabled === false || (expiresAt !== null && expiresAt <= context.cluster.now)) return false
@@ -72,29 +90,32 @@ function isExempt(
     return false
   const mismatch = getMatcher(exception)(context.matchInput)
   if (mismatch?.type === 'no') return false
-  return mismatch !== null || isSet(object, 'spec', 'conditions') || isSet(object, 'spec', 'podSecurity')
-    ? null
-    : isEnabled
+  const conditions = at(object, 'spec', 'conditions')
+  const isMet = isMapping(conditions) ? (classic?.testConditions(conditions) ?? null) : true
+  return isMet === false ? false : isMet && mismatch === null ? isEnabled : null
 }
 
 /** Runs a rule unless an exception exempts the request. */
 export function withExceptions(
   context: EngineContext,
   ruleName: string,
-  runRule: (allowLists: AllowLists) => CheckOutcome,
+  runRule: (allowLists: AllowLists, exemptControls: readonly unknown[]) => CheckOutcome,
+  classic?: ClassicRule,
 ): CheckOutcome {
   const allowedImages: string[] = []
   const allowedValues: string[] = []
+  const exemptControls: unknown[] = []
   let uncertainException: EngineException | undefined
   for (const exception of context.policy.exceptions) {
-    const result = isExempt(exception, ruleName, context)
+    const result = isExempt(exception, ruleName, context, classic)
     if (result === null) uncertainException ??= exception
     else if (typeof result === 'object') return result
     if (result !== true) continue
     const { kind, ref, object } = exception
     const spec = fieldsOf(object.spec)
     const [images, values] = [stringsOf(spec.images), stringsOf(spec.allowedValues)]
-    if (images.length === 0 && values.length === 0)
+    const controls = classic?.isPodSecurity ? listAt(spec, 'podSecurity') : []
+    if (images.length + values.length + controls.length === 0)
       return {
         outcome: spec.reportResult === 'pass' ? 'pass' : 'skip',
         reason: `PolicyException ${ref.namespace}/${ref.name} exempts the request.`,
@@ -103,8 +124,9 @@ export function withExceptions(
       }
     allowedImages.push(...images)
     allowedValues.push(...values)
+    exemptControls.push(...controls)
   }
-  const outcome = runRule({ allowedImages, allowedValues })
+  const outcome = runRule({ allowedImages, allowedValues }, exemptControls)
   const hasEffect = outcome.outcome === 'fail' || outcome.outcome === 'error' || outcome.object !== undefined
   if (uncertainException === undefined || !hasEffect) return outcome
   const { namespace, name } = uncertainException.ref

@@ -16,6 +16,35 @@ const getMatchFields = (path: string): KnownFields => ({
   [`${path}.any.resources`]: resourceKeys,
 })
 
+const conditionKeys = 'key message operator value'
+const exclusionKeys = 'controlName images restrictedField values'
+
+/** Conditions are a mapping with `any` and `all`, or a list in the older syntax. */
+const getConditionFields = (path: string): KnownFields => ({
+  [path]: `all any ${conditionKeys}`,
+  [`${path}.all`]: conditionKeys,
+  [`${path}.any`]: conditionKeys,
+})
+
+const getContextFields = (path: string): KnownFields => ({
+  [`${path}.context`]: 'apiCall configMap globalReference imageRegistry name variable',
+  [`${path}.context.configMap`]: 'name namespace',
+  [`${path}.context.variable`]: 'default jmesPath value',
+  ...getConditionFields(`${path}.preconditions`),
+})
+
+/** The `deny` and `foreach` of a block. Loops can be nested `depth` times. */
+const getBlockFields = (path: string, depth: number): KnownFields => ({
+  [`${path}.deny`]: 'conditions',
+  ...getConditionFields(`${path}.deny.conditions`),
+  [`${path}.foreach`]:
+    depth === 0 ? '' : 'anyPattern context deny elementScope foreach list pattern preconditions',
+  ...(depth > 0 && {
+    ...getContextFields(`${path}.foreach`),
+    ...getBlockFields(`${path}.foreach`, depth - 1),
+  }),
+})
+
 const overrideKeys = 'action namespaceSelector namespaces'
 const validationKeys = 'expression message messageExpression reason'
 const ruleKeys = 'apiGroups apiVersions operations resourceNames resources scope'
@@ -31,6 +60,10 @@ const legacyPolicy: KnownFields = {
   'rules.validate':
     'allowExistingViolations anyPattern assert cel deny failureAction failureActionOverrides foreach manifests message pattern podSecurity',
   'rules.validate.failureActionOverrides': overrideKeys,
+  ...getContextFields('rules'),
+  ...getBlockFields('rules.validate', 8),
+  'rules.validate.podSecurity': 'exclude level version',
+  'rules.validate.podSecurity.exclude': exclusionKeys,
   'rules.validate.cel': 'auditAnnotations expressions generate paramKind paramRef variables',
   'rules.validate.cel.expressions': validationKeys,
 }
@@ -54,6 +87,8 @@ const celPolicy: KnownFields = {
 const legacyException: KnownFields = {
   '': 'background conditions exceptions match podSecurity',
   exceptions: 'policyName ruleNames',
+  podSecurity: exclusionKeys,
+  ...getConditionFields('conditions'),
   ...getMatchFields('match'),
 }
 

@@ -1,4 +1,4 @@
-/** Reads Kyverno's ClusterPolicy, Policy and cleanup policies. Only `validate.cel` is evaluated. */
+/** Reads Kyverno's ClusterPolicy, Policy and cleanup policies. Only validation rules are evaluated. */
 
 import { allOperations, type Rule } from '#shared/admission/model/rules.ts'
 import { once } from '#shared/async/index.ts'
@@ -17,7 +17,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { allOf } from '../matcher.ts'
+import { allOf, type Matcher } from '../matcher.ts'
 import type {
   CheckOutcome,
   EngineAction,
@@ -34,6 +34,7 @@ import {
   readExpressions,
 } from '../outcomes.ts'
 import { type AutogenTarget, getLegacyAutogenTargets, rewriteLegacyRule } from './autogen.ts'
+import { evaluateValidationRule, type ValidationRule } from './classic/rule.ts'
 import { withExceptions } from './exceptions.ts'
 import {
   getFilters,
@@ -45,15 +46,33 @@ import {
 } from './match.ts'
 import { createOwnNamespaceMatcher, failurePolicyOf, getOwnNamespaceConditions } from './spec.ts'
 
+interface LegacyCheck extends EngineCheck {
+  /** The rule, followed by its autogen copy for the request's kind if it has one. */
+  getVariants(context: EngineContext): readonly RuleVariant[]
+}
+
 export function readLegacyChecks(policy: EngineResource): readonly EngineCheck[] {
   const spec = fieldsOf(policy.object.spec)
-  if (policy.kind.endsWith('CleanupPolicy')) return [readCheck(policy, spec, 'spec', 'delete')]
-  return listOf(spec.rules).map((entry, index) => {
+  if (policy.kind.endsWith('CleanupPolicy')) return [readCheck(policy, spec, 'spec', 'delete', () => [])]
+  // Kyverno runs the autogen copies last, and enforced rules apart from the others.
+  const findEarlier: FindEarlier = (variant, context) => {
+    const lists = checks
+      .filter(({ rule }) => rule.type === 'validate')
+      .map(check => check.getVariants(context))
+    const ordered = [0, 1].flatMap(position => lists.flatMap(list => list[position] ?? []))
+    const isEnforced = (item: RuleVariant): boolean => item.getActions(context).actions.includes('Deny')
+    return ordered
+      .slice(0, ordered.indexOf(variant))
+      .filter(item => item.matcher(context.matchInput)?.type !== 'no')
+      .filter(item => context.enforcementPoint !== 'admission' || isEnforced(item) === isEnforced(variant))
+  }
+  const checks = listOf(spec.rules).map((entry, index) => {
     const type = (['mutate', 'generate', 'verifyImages'] as const).find(
       key => Object.keys(at(entry, key) ?? {}).length > 0,
     )
-    return readCheck(policy, fieldsOf(entry), `spec.rules[${index}]`, type ?? 'validate')
+    return readCheck(policy, fieldsOf(entry), `spec.rules[${index}]`, type ?? 'validate', findEarlier)
   })
+  return checks
 }
 
 function readCheck(
@@ -61,7 +80,8 @@ function readCheck(
   rawRule: Fields,
   field: string,
   type: EngineRule['type'],
-): EngineCheck {
+  findEarlier: FindEarlier,
+): LegacyCheck {
   const spec = fieldsOf(policy.object.spec)
   const autogenTargets = type === 'delete' ? [] : getLegacyAutogenTargets(policy.object, rawRule)
   const cel = at(rawRule, 'validate', 'cel')
@@ -77,18 +97,26 @@ function readCheck(
       ...readExpressions('validation', `${field}.validate.cel.expressions`, at(cel, 'expressions')),
     ],
   }
-  const evaluator = createEvaluator(policy, rawRule, rule)
-  const autogenVariants = autogenTargets.map(target => ({
-    target,
-    getEvaluator: once(() => createEvaluator(policy, rewriteLegacyRule(rawRule, target), rule)),
-  }))
   const failureAction =
     textAt(rawRule, 'validate', 'failureAction') ||
     textAt(listAt(rawRule, 'verifyImages')[0], 'failureAction')
+  const actions = getActions(type, failureAction || textAt(spec, 'validationFailureAction'), spec)
+  const original = createVariant(policy, rawRule, { rule, actions }, findEarlier)
+  const copies = autogenTargets.map(target => ({
+    target,
+    get: once(() =>
+      createVariant(policy, rewriteLegacyRule(rawRule, target), { rule, actions }, findEarlier),
+    ),
+  }))
+  const getVariants = ({ request: { kind } }: EngineContext): readonly RuleVariant[] => {
+    const copy = copies.find(({ target }) => target.kind === kind.kind && target.group === kind.group)
+    return copy === undefined ? [original] : [original, copy.get()]
+  }
   return {
     rule,
     binding: null,
-    actions: getActions(type, failureAction || textAt(spec, 'validationFailureAction'), spec),
+    actions,
+    getVariants,
     resources: toResourceRules(rawRule, type, autogenTargets),
     namespaces: [...getOwnNamespaceConditions(policy), ...getNamespaceScope(rawRule, field)],
     webhook: getWebhook(policy, rawRule, type),
@@ -101,13 +129,7 @@ function readCheck(
             reason: 'Background scans are off for this policy.',
           },
         ]
-      const { group, kind } = context.request.kind
-      const autogenRules = autogenVariants.filter(
-        ({ target }) => target.kind === kind && target.group === group,
-      )
-      const outcomes = [evaluator, ...autogenRules.map(({ getEvaluator }) => getEvaluator())].map(run =>
-        run(context),
-      )
+      const outcomes = getVariants(context).map(variant => evaluateVariant(variant, context, findEarlier))
       const matched = outcomes.filter(({ outcome }) => outcome !== 'notMatched')
       return matched.length > 0 ? matched : outcomes.slice(-1)
     },
@@ -169,10 +191,24 @@ function toResourceRules(
   })
 }
 
-/** Evaluates either the original rule or its autogen copy for one Pod controller. */
-type RuleEvaluator = (context: EngineContext) => CheckOutcome
+/** The original rule, or its autogen copy for one Pod controller. */
+interface RuleVariant {
+  readonly rule: EngineRule
+  readonly matcher: Matcher
+  getActions(context: EngineContext): Pick<CheckOutcome, 'uncertainty'> & Pick<EngineCheck, 'actions'>
+  /** Evaluates the rule as if it were the only one that `applyRules` selects. */
+  evaluate(context: EngineContext): CheckOutcome
+}
 
-function createEvaluator(policy: EngineResource, rawRule: Fields, rule: EngineRule): RuleEvaluator {
+/** Returns the policy's validation rules that match the request, and that Kyverno runs before this one. */
+type FindEarlier = (variant: RuleVariant, context: EngineContext) => readonly RuleVariant[]
+
+function createVariant(
+  policy: EngineResource,
+  rawRule: Fields,
+  { rule, actions }: Pick<EngineCheck, 'rule' | 'actions'>,
+  findEarlier: FindEarlier,
+): RuleVariant {
   const { field } = rule
   const ruleName = textAt(rawRule, 'name')
   const matcher = allOf([
@@ -180,24 +216,64 @@ function createEvaluator(policy: EngineResource, rawRule: Fields, rule: EngineRu
     createOwnNamespaceMatcher(policy),
     readExclude(rawRule.exclude, `${field}.exclude`),
   ])
-  const run =
-    rule.language === 'cel'
-      ? createCelRunner(policy, rawRule, field)
-      : () =>
-          notEvaluated('The rule matches, but Gatehouse evaluates only Kyverno rules that use CEL.', field)
-  return context => {
-    const mismatch = matcher(context.matchInput)
-    if (mismatch?.type === 'no') return { ...mismatchToOutcome(mismatch), ruleName }
-    const outcome =
-      mismatch === null ? withExceptions(context, ruleName, () => run(context)) : mismatchToOutcome(mismatch)
-    return { ...outcome, ruleName, ...getActionOverrides(rawRule, rule, context) }
+  const validation: ValidationRule = {
+    spec: rawRule,
+    field,
+    matcher,
+    runCel: rule.language === 'cel' ? createCelRunner(rawRule, field) : null,
+    isEnforced: actions.includes('Deny'),
+    followsOtherRule: context => findEarlier(variant, context).length > 0,
   }
+  const form =
+    rule.type === 'validate'
+      ? ['manifests', 'assert'].find(key => isSet(rawRule, 'validate', key))
+      : rule.type
+  const run = (context: EngineContext): CheckOutcome =>
+    form === undefined
+      ? evaluateValidationRule(validation, context)
+      : withExceptions(context, ruleName, () =>
+          notEvaluated(`The rule matches, but Gatehouse does not evaluate classic ${form} rules.`, field),
+        )
+  const variant: RuleVariant = {
+    rule,
+    matcher,
+    getActions: context => ({ actions, ...getActionOverrides(rawRule, rule, context) }),
+    evaluate: context => {
+      const mismatch = matcher(context.matchInput)
+      if (mismatch?.type === 'no') return { ...mismatchToOutcome(mismatch), ruleName }
+      const outcome = mismatch === null ? run(context) : mismatchToOutcome(mismatch)
+      const result = { ...outcome, ruleName, ...variant.getActions(context) }
+      const isIgnored = outcome.outcome === 'error' && failurePolicyOf(policy.object) === 'Ignore'
+      return isIgnored && result.actions.includes('Deny') ? { ...result, actions: ['Audit', 'Warn'] } : result
+    },
+  }
+  return variant
+}
+
+/** With `applyRules: One`, Kyverno stops after the first rule that passes or fails. */
+function evaluateVariant(
+  variant: RuleVariant,
+  context: EngineContext,
+  findEarlier: FindEarlier,
+): CheckOutcome {
+  const result = variant.evaluate(context)
+  const field = 'spec.applyRules'
+  if (result.outcome === 'notMatched' || at(context.policy.object, 'spec', 'applyRules') !== 'One')
+    return result
+  if (variant.rule.type !== 'validate') return result
+  const outcomes = findEarlier(variant, context).map(item => item.evaluate(context).outcome)
+  const { ruleName = '', actions = [] } = result
+  if (outcomes.includes('pass') || outcomes.includes('fail'))
+    return { outcome: 'skip', field, ruleName, reason: 'An earlier rule applies, and applyRules is One.' }
+  return outcomes.includes('notEvaluated')
+    ? { ...notEvaluated('The rule runs only if no earlier rule applies.', field), ruleName, actions }
+    : result
 }
 
 function getActionOverrides(
   rawRule: Fields,
   { type }: EngineRule,
-  { policy, matchInput }: EngineContext,
+  { policy, matchInput, installation }: EngineContext,
 ): Pick<CheckOutcome, 'actions' | 'uncertainty'> {
   const spec = fieldsOf(policy.object.spec)
   const ruleOverrides = listAt(rawRule, 'validate', 'failureActionOverrides')
@@ -205,10 +281,11 @@ function getActionOverrides(
     ? ruleOverrides
     : listOf(spec.validationFailureActionOverrides)) {
     const { action, namespaces, namespaceSelector } = fieldsOf(override)
+    // Since 1.18, an override without criteria applies everywhere.
     if (
       namespaces
         ? !stringsOf(namespaces).some(item => matchesName(item, matchInput.namespace))
-        : !namespaceSelector
+        : !namespaceSelector && (installation.version() ?? Number.POSITIVE_INFINITY) < 18
     )
       continue
     const mismatch = namespaceSelector
@@ -226,11 +303,7 @@ function getActionOverrides(
   return {}
 }
 
-function createCelRunner(
-  { object }: EngineResource,
-  rule: Fields,
-  field: string,
-): (context: EngineContext) => CheckOutcome {
+function createCelRunner(rule: Fields, field: string): (context: EngineContext) => CheckOutcome {
   const cel = fieldsOf(at(rule, 'validate', 'cel'))
   const getProgram = once(() =>
     compileAsNative({
@@ -248,10 +321,6 @@ function createCelRunner(
       .replace('spec.validations', `${field}.validate.cel.expressions`)
       .replace('spec.matchConditions', `${field}.celPreconditions`)
   return context => {
-    if (Object.keys(rule.preconditions ?? {}).length > 0)
-      return notEvaluated('The rule matches, but its preconditions use JMESPath.', `${field}.preconditions`)
-    if (at(object, 'spec', 'applyRules') === 'One' && field !== 'spec.rules[0]')
-      return notEvaluated('The rule runs only if no earlier rule applies.', 'spec.applyRules')
     const params = cel.paramKind ? findParams(cel, context) : null
     if (params === undefined)
       return notEvaluated(

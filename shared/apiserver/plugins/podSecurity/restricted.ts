@@ -63,14 +63,15 @@ const restrictedVolumeTypes = [
   ...['photonPersistentDisk', 'portworxVolume', 'scaleIO', 'storageos'],
 ]
 
+export const getRestrictedVolumeType = (volume: unknown): string =>
+  restrictedVolumeTypes.find(type => isSet(volume, type)) ?? 'unknown'
+
 export const restrictedVolumes: Check = pod => {
   const violators = objectsAt(pod.spec, 'volumes').filter(
     volume => !allowedVolumeTypes.some(type => isSet(volume, type)),
   )
   if (violators.length === 0) return null
-  const types = new Set(
-    violators.map(volume => restrictedVolumeTypes.find(type => isSet(volume, type)) ?? 'unknown'),
-  )
+  const types = new Set(violators.map(getRestrictedVolumeType))
   const subject = `${plural('volume', 'volumes', violators.length)} ${joinQuoted(namesOf(violators))}`
   const verb = plural('uses', 'use', violators.length)
   const noun = plural('restricted volume type', 'restricted volume types', types.size)
