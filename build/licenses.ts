@@ -15,6 +15,14 @@ const allowedLicenses: ReadonlySet<string> = new Set([
   'Unlicense',
 ])
 
+/**
+ * Packages under MPL-2.0, which also requires saying where their source is. Changes to their files would have to
+ * be published, so they must be bundled unpatched.
+ */
+const mplSources: Readonly<Record<string, string>> = {
+  '@jmespath-community/jmespath': 'https://github.com/jmespath-community/typescript-jmespath',
+}
+
 /** Notices for packages that declare a license but publish no license file. */
 const notices: Readonly<Record<string, string>> = {
   'lazy-val 1.0.5':
@@ -48,11 +56,18 @@ export async function readLicense(folder: string): Promise<PackageLicense> {
   const name = `${String(manifest.name)} ${String(manifest.version)}`
   const license = manifest.license
   if (typeof license !== 'string') throw new Error(`${name} declares no license`)
-  if (!isAllowed(license))
+  const source = license === 'MPL-2.0' ? mplSources[String(manifest.name)] : undefined
+  if (source === undefined && !isAllowed(license))
     throw new Error(`${name} uses ${license}, which is not on the allowlist in build/licenses.ts`)
   const text = (await readLicenseText(folder)) || (notices[name] ?? '')
   if (text === '') throw new Error(`${name} has no license file (${license})`)
-  return { name: String(manifest.name), version: String(manifest.version), license, text }
+  const sourceNotice = source === undefined ? '' : `The source code is available at ${source}.\n\n`
+  return {
+    name: String(manifest.name),
+    version: String(manifest.version),
+    license,
+    text: sourceNotice + text,
+  }
 }
 
 /** Whether an SPDX expression can be satisfied with allowed licenses. */

@@ -15,7 +15,7 @@ const opa = findOpa('', process.env.PATH ?? '')
 const run = (args: readonly string[], input: string, env = {}) =>
   runCli([...args, '-f', '-', '--context', 'sample'], { home, input, env })
 
-test('audits a draft with a PolicyException, a Gatekeeper constraint and a Kyverno pattern rule', async () => {
+test('audits a draft with a PolicyException, a Gatekeeper constraint and a rule that is not evaluated', async () => {
   const draft = `apiVersion: policies.kyverno.io/v1
 kind: PolicyException
 metadata: {name: notebook, namespace: labs}
@@ -32,14 +32,14 @@ spec:
 ---
 apiVersion: kyverno.io/v1
 kind: ClusterPolicy
-metadata: {name: pattern}
+metadata: {name: signed}
 spec:
-  rules: [{name: any, match: {resources: {kinds: [Deployment]}}, validate: {pattern: {}}}]
+  rules: [{name: any, match: {resources: {kinds: [Deployment]}}, validate: {manifests: {}}}]
 `
   const { code, stdout, stderr } = await run(['audit', '--fail-on', 'error', '--fail-on-engines'], draft)
   expect(stdout).toContain('resolved: require-owner: 1 object denied')
   expect(stdout).toContain('new: requiredannotation, cart-contact: 1 object denied')
-  expect(stderr).toContain('pattern/any was not evaluated')
+  expect(stderr).toContain('signed/any was not evaluated')
   expect(code).toBe(1)
 })
 

@@ -59,10 +59,11 @@ test.runIf(existsSync(archivePath('kyverno-policies')))(
     expect(countOutcomes(results.filter(result => !isCel(result)))).toEqual({
       passed: 1288,
       failed: 5,
-      undetermined: 70,
+      undetermined: 71,
     })
+    // Every result of a validation rule is determined.
     const undetermined = results.filter(({ outcome }) => outcome === 'undetermined')
-    expect(undetermined.filter(({ message }) => !/classic (mutate|generate) rules/.test(message))).toEqual([])
+    expect(undetermined.filter(({ message }) => !/mutate|generat/i.test(message))).toEqual([])
   },
 )
 

@@ -61,7 +61,7 @@ function verdictDifferences(trace: Trace, response: OracleResponse): readonly st
     .flatMap(({ children = [] }) => children)
     .filter(({ outcome }) => outcome === 'unknown')
   // These fixture rules use engine features that Gatehouse does not evaluate.
-  if (unevaluatedRules.some(rule => !/^always-.*(pattern|mutate|annotate)$/.test(rule.name)))
+  if (unevaluatedRules.some(rule => !/^always-.*(mutate|annotate)$/.test(rule.name)))
     return [`not evaluated: ${unevaluatedRules[0]?.reason}`]
   if (trace.verdict === 'unknown' && unevaluatedRules.length === 0) return ['the verdict is unknown']
   const denials = trace.steps.flatMap(({ status, isNotReached }) => (status && !isNotReached ? status : []))
@@ -100,7 +100,7 @@ function matchDifferences(trace: Trace, response: OracleResponse): readonly stri
 }
 
 function warningDifferences(trace: Trace, { warnings = [] }: OracleResponse): readonly string[] {
-  const comparableWarnings = warnings.filter(warning => !warning.includes('always-pattern')).toSorted()
+  const comparableWarnings = warnings.toSorted()
   return isEqual(comparableWarnings, trace.warnings.toSorted())
     ? []
     : [`warnings ${JSON.stringify(comparableWarnings)}, but predicted ${JSON.stringify(trace.warnings)}`]

@@ -10,7 +10,7 @@ import { scenarios } from './scenarios.ts'
 const shouldSkipOpa = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined
 
 test.for([
-  ['kyverno', { allowed: 135, denied: 54, unknown: 11 }, 113],
+  ['kyverno', { allowed: 135, denied: 57, unknown: 8 }, 113],
   ['gatekeeper', { allowed: 164, denied: 29, unknown: 7 }, 122],
 ] as const)(
   'agrees with %s on the recorded requests',

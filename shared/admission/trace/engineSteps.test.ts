@@ -118,7 +118,9 @@ test('lists matching rules for a snapshot without webhook paths or templates', (
     createObject('constraints.gatekeeper.sh/v1beta1', 'NeedsTeam', 'needs-team-too'),
     createObject('kyverno.io/v1', 'ClusterPolicy', 'needs-team', {
       spec: {
-        rules: [{ name: 'team', match: { resources: { kinds: ['ConfigMap'] } }, validate: { pattern: {} } }],
+        rules: [
+          { name: 'team', match: { resources: { kinds: ['ConfigMap'] } }, validate: { manifests: {} } },
+        ],
       },
     }),
   ])

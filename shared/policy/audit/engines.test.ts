@@ -24,14 +24,14 @@ const celPolicy = (spec: object = {}): KubeObject =>
       ...spec,
     },
   })
-const patternPolicy = (kinds: readonly string[], failureAction = 'Enforce'): KubeObject =>
+const signaturePolicy = (kinds: readonly string[], failureAction = 'Enforce'): KubeObject =>
   createObject('kyverno.io/v1', 'ClusterPolicy', 'labels', {
     spec: {
       rules: [
         {
           name: 'team',
           match: { any: [{ resources: { kinds } }] },
-          validate: { failureAction, pattern: {} },
+          validate: { failureAction, manifests: {} },
         },
       ],
     },
@@ -59,7 +59,7 @@ it.each([
 })
 
 it('reports a rule that cannot be evaluated as unknown', () => {
-  expect(audit([patternPolicy(['Pod'])])).toMatchObject({
+  expect(audit([signaturePolicy(['Pod'])])).toMatchObject({
     evaluations: 0,
     findings: [{ rule: 'team', effect: 'unknown', message: expect.stringContaining('dry run') }],
   })
@@ -82,10 +82,15 @@ it('defers to a generated native policy only if that policy is bound', () => {
 })
 
 it.each([
-  ['stops matching', [patternPolicy(['Pod'])], [patternPolicy(['Service'])], ['uncovered']],
-  ['starts matching', [], [patternPolicy(['Pod'])], ['unknown']],
-  ['stops enforcing', [patternPolicy(['Pod'])], [patternPolicy(['Pod'], 'Audit')], ['unknown', 'unenforced']],
-])('reports the impact of a pattern rule that %s', (_, before, after, types) => {
+  ['stops matching', [signaturePolicy(['Pod'])], [signaturePolicy(['Service'])], ['uncovered']],
+  ['starts matching', [], [signaturePolicy(['Pod'])], ['unknown']],
+  [
+    'stops enforcing',
+    [signaturePolicy(['Pod'])],
+    [signaturePolicy(['Pod'], 'Audit')],
+    ['unknown', 'unenforced'],
+  ],
+])('reports the impact of an unevaluated rule that %s', (_, before, after, types) => {
   expect(compareResults(audit(before, true), audit(after, true)).map(({ type }) => type)).toEqual(types)
 })
 

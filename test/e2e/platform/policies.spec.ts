@@ -134,7 +134,7 @@ test('hides Edit and Create from a user with read-only access to policies', asyn
   }
 })
 
-test('collapses the Kyverno pattern rules of a Deployment into one line', async ({
+test('collapses the unevaluated Kyverno rules of a Deployment into one line', async ({
   page,
   openOverview,
   platform,
@@ -151,7 +151,8 @@ test('collapses the Kyverno pattern rules of a Deployment into one line', async 
   const rules = ['team', 'owner', 'tier'].map(name => ({
     name,
     match: { any: [{ resources: { kinds: ['Pod'] } }] },
-    validate: { pattern: { metadata: { labels: { [name]: '?*' } } } },
+    context: [{ name: 'allowed', apiCall: { urlPath: `/apis/example.com/v1/${name}s` } }],
+    validate: { pattern: { metadata: { labels: { [name]: '{{ allowed }}' } } } },
   }))
   await platform.api.create(crd)
   try {

@@ -148,11 +148,11 @@ describe('legacy matching', () => {
   })
 
   test.each([
-    [{ validate: { pattern: { metadata: { name: '*' } } } }, 'unknown'],
+    [{ validate: { manifests: {} } }, 'unknown'],
     [{ preconditions: { all: [{ key: 'a' }] } }, 'unknown'],
     [{ validate: undefined, mutate: { patchStrategicMerge: {} } }, 'unknown'],
     [{ validate: undefined, generate: { kind: 'ConfigMap' } }, 'allowed'],
-  ])('matches but does not evaluate the non-CEL rule %j', (rule, verdict) => {
+  ])('matches but does not evaluate the rule %j', (rule, verdict) => {
     expect(evaluate([legacyPolicy(rule)])).toMatchObject([{ outcome: 'notEvaluated', remedy: 'dryRun' }])
     expect(predictResponse([legacyPolicy(rule)]).verdict).toBe(verdict)
   })
