@@ -28,27 +28,42 @@ const apiVersion = 'admissionregistration.k8s.io/v1'
  */
 export function benchAudit(): Promise<void> {
   return withFolder(async folder => {
-    const file = join(folder.path, 'cluster.json')
-    await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: clusterItems() }))
     const app = await startMeasuredApp({})
     try {
       const client = await connectClient(app.url)
-      const { context } = await client.call('snapshots.add', { paths: [file] })
-      await client.call('contexts.open', { context })
-      await client
-        .open('snapshots.list', {})
-        .until(
-          list => list.some(snapshot => snapshot.context === context && snapshot.status.phase === 'ready'),
-          timeoutMs,
-        )
+      const context = await openSnapshot(client, join(folder.path, 'cluster.json'), false)
       await measureTrace(client, context, app)
       await measureAudit(client, context, app)
       await measureCancel(client, context)
+      const distinct = await openSnapshot(client, join(folder.path, 'distinct.json'), true)
+      report('audit.10000x50.distinct', (await runAudit(client, distinct)).durationMs / 1000, 's')
       client.close()
     } finally {
       await app.stop()
     }
   })
+}
+
+/** @param isDistinct whether each policy has expressions of its own, so that no result can be reused */
+async function openSnapshot(client: Client, file: string, isDistinct: boolean): Promise<string> {
+  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: clusterItems(isDistinct) }))
+  const { context } = await client.call('snapshots.add', { paths: [file] })
+  await client.call('contexts.open', { context })
+  await client
+    .open('snapshots.list', {})
+    .until(
+      list => list.some(snapshot => snapshot.context === context && snapshot.status.phase === 'ready'),
+      timeoutMs,
+    )
+  return context
+}
+
+async function runAudit(client: Client, context: string): Promise<AuditView> {
+  const stream = client.open('admission.audit', { context })
+  const view = await stream.until(hasEnded, timeoutMs)
+  stream.close()
+  if (view.state !== 'done') throw new Error(`the audit is ${view.state}: ${view.error?.message ?? ''}`)
+  return view
 }
 
 async function measureTrace(client: Client, context: string, app: MeasuredApp): Promise<void> {
@@ -92,12 +107,9 @@ async function measureTrace(client: Client, context: string, app: MeasuredApp): 
 
 async function measureAudit(client: Client, context: string, app: MeasuredApp): Promise<void> {
   await app.monitorEventLoop()
-  const stream = client.open('admission.audit', { context })
-  const view = await stream.until(hasEnded, timeoutMs)
+  const view = await runAudit(client, context)
   const { longestTask } = await app.loopStats()
-  stream.close()
-  if (view.state !== 'done') throw new Error(`the audit is ${view.state}: ${view.error?.message ?? ''}`)
-  report('audit.10000x50', view.durationMs / 1000, 's', '30')
+  report('audit.10000x50', view.durationMs / 1000, 's', '2')
   report('audit.objects', view.totals.objects, 'objects')
   report('audit.evaluations', view.totals.evaluations, 'evaluations')
   report('audit.findings', view.totals.findings, 'findings')
@@ -118,7 +130,7 @@ async function measureCancel(client: Client, context: string): Promise<void> {
 
 const hasEnded = ({ state }: AuditView): boolean => state !== 'loading' && state !== 'running'
 
-function clusterItems(): readonly object[] {
+function clusterItems(isDistinct: boolean): readonly object[] {
   return [
     ...['kube-system', ...generate(20, index => `n${index}`)].map(name => ({
       apiVersion: 'v1',
@@ -127,7 +139,7 @@ function clusterItems(): readonly object[] {
       status: { phase: 'Active' },
     })),
     ...generate(objectCount, index => deployment(index, index % 7)),
-    ...generate(policyCount, policy),
+    ...generate(policyCount, index => policy(index, isDistinct ? ` // ${index}` : '')),
     ...generate(policyCount, index => ({
       apiVersion,
       kind: 'ValidatingAdmissionPolicyBinding',
@@ -175,7 +187,7 @@ const expressions = [
   'variables.names.all(n, n.matches("^[a-z][a-z0-9]*$"))',
 ] as const
 
-function policy(index: number): object {
+function policy(index: number, suffix: string): object {
   return {
     apiVersion,
     kind: 'ValidatingAdmissionPolicy',
@@ -197,7 +209,7 @@ function policy(index: number): object {
       },
       variables: [{ name: 'names', expression: 'object.spec.template.spec.containers.map(c, c.name)' }],
       validations: [0, 1, 2].map(offset => ({
-        expression: expressions[(index + offset) % expressions.length],
+        expression: `${expressions[(index + offset) % expressions.length]}${suffix}`,
         message: `rule ${(index + offset) % expressions.length}`,
       })),
     },

@@ -158,8 +158,8 @@ interface MessageResults {
   readonly traces: readonly ExpressionTrace[]
 }
 
-// Message expressions have no authorizer, so variables that use it fail here.
-function evaluateMessages(
+/** Message expressions have no authorizer, so variables that use it fail here. */
+export function evaluateMessages(
   expressions: PolicyExpressions,
   context: EvaluationContext,
   budget: number,

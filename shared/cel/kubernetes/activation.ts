@@ -100,10 +100,13 @@ export interface AdmissionInput {
 
 /** Resolves variables lazily and caches them, except for `variables` itself. */
 export function createActivation(input: AdmissionInput, getVariables: () => Value): Activation {
-  const cache = new Map<string, Result | undefined>()
+  let cache: Map<string, Result | undefined> | undefined
+  const object = fromJson(input.object ?? null)
   return {
     resolve: name => {
+      if (name === 'object') return object
       if (name === 'variables') return getVariables()
+      cache ??= new Map()
       const cached = cache.get(name)
       if (cached !== undefined) return cached
       const value = resolveVariable(name, input)
@@ -116,8 +119,6 @@ export function createActivation(input: AdmissionInput, getVariables: () => Valu
 function resolveVariable(name: string, input: AdmissionInput): Result | undefined {
   const { request, authorize, namespaceObject } = input
   switch (name) {
-    case 'object':
-      return fromJson(input.object ?? null)
     case 'oldObject':
       return fromJson(input.oldObject ?? null)
     case 'params':

@@ -73,9 +73,8 @@ export class EvaluationGroup {
 
   evaluate(compiled: CompiledExpression): Outcome {
     if (this.#remainingBudget < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
-    const emptyTrace: ReadonlyMap<number, NodeObservation> = new Map()
     if (compiled.issues.length > 0)
-      return { kind: 'error', message: `compilation error: ${compiled.message}`, cost: 0, trace: emptyTrace }
+      return { kind: 'error', message: `compilation error: ${compiled.message}`, cost: 0, trace: new Map() }
     try {
       return this.#run(compiled)
     } catch (error) {

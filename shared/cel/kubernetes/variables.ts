@@ -54,7 +54,7 @@ export class LazyVariables extends OpaqueValue {
   readonly type = variablesType
   readonly #declared: DeclaredVariables
   readonly #evaluate: (compiled: CompiledExpression) => Evaluation
-  readonly #cache = new Map<string, Result>()
+  #cache: Map<string, Result> | undefined
   #cost = 0
 
   constructor(declared: DeclaredVariables, evaluate: (compiled: CompiledExpression) => Evaluation) {
@@ -78,6 +78,7 @@ export class LazyVariables extends OpaqueValue {
   override field(name: string): Result | undefined {
     const compiled = this.#declared.find(name)
     if (compiled === undefined) return undefined
+    this.#cache ??= new Map()
     return getOrCreate(this.#cache, name, () => this.#evaluateVariable(name, compiled))
   }
 

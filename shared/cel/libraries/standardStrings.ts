@@ -16,7 +16,7 @@ const matchCost: CostFunction = ([text, pattern]) => patternCost(sizeOf(text), s
 
 function matches(text: string, pattern: string): Result {
   const regex = compilePattern(pattern)
-  return regex instanceof CelError ? regex : regex.matcher(text).find()
+  return regex instanceof CelError ? regex : regex.test(text)
 }
 
 /** Upstream uses one implementation for both overloads, which accepts only strings. */

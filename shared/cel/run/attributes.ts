@@ -1,4 +1,5 @@
 import { goTypeName, nativeTypeName } from '../values/goTypes.ts'
+import { JsonMap } from '../values/json.ts'
 import {
   CelError,
   isError,
@@ -17,6 +18,8 @@ import { type Frame, type NodeEvaluator, recordValue } from './frame.ts'
 export class PathAttribute implements Attribute {
   readonly #root: NodeEvaluator
   readonly #qualifiers: Qualifier[] = []
+  /** The keys, if all qualifiers are plain field selections. */
+  #fields: string[] | null = []
 
   constructor(root: NodeEvaluator) {
     this.#root = root
@@ -24,10 +27,21 @@ export class PathAttribute implements Attribute {
 
   addQualifier(qualifier: Qualifier): void {
     this.#qualifiers.push(qualifier)
+    const { key, isOptional, isPresenceTest } = qualifier
+    if (typeof key === 'string' && !isOptional && !isPresenceTest) this.#fields?.push(key)
+    else this.#fields = null
   }
 
   resolve(frame: Frame): Result {
     const root = this.#root(frame)
+    const fields = frame.trace === null ? this.#fields : null
+    const nested = fields?.length && root instanceof JsonMap ? root.getNested(fields) : undefined
+    if (nested === undefined) return this.#qualify(frame, root)
+    for (const _ of this.#qualifiers) frame.cost.charge(1)
+    return nested
+  }
+
+  #qualify(frame: Frame, root: Result): Result {
     if (root instanceof CelError) return root
     let value: Value = root
     let isOptional = false

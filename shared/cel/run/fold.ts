@@ -88,7 +88,7 @@ function foldList(frame: Frame, fold: Fold, list: ListValue): void {
       locals[fold.secondVarSlot] = element
     }
     if (!shouldContinue(frame, fold)) return
-    runIteration(frame, fold, BigInt(index), element)
+    runIteration(frame, fold, frame.trace === null ? null : BigInt(index), element)
   }
 }
 

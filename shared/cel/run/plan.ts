@@ -93,7 +93,17 @@ class Planner implements NodePlanner {
 
   #planVariable(name: string, id: number): PlannedNode {
     const read = this.#createReader(name, id)
-    if (!this.context.traced) return toPlannedNode(new PathAttribute(read))
+    if (!this.context.traced) {
+      const attribute = new PathAttribute(read)
+      // Macros read their variables in every iteration. Only an optional needs the attribute.
+      const run: NodeEvaluator = frame => {
+        const value = read(frame)
+        const result = value instanceof OptionalValue ? attribute.resolve(frame) : value
+        frame.cost.charge(baseCost.access)
+        return result
+      }
+      return { kind: 'attribute', attribute, run }
+    }
     return toPlannedNode(
       new PathAttribute(frame => {
         const result = read(frame)

@@ -24,8 +24,11 @@ export const firstArgumentCost = ([first]: readonly Result[]): number => travers
 export const shorterOperandCost = ([a, b]: readonly Result[]): number =>
   traversalCost(Math.min(sizeOf(a), sizeOf(b)))
 
+const highSurrogate = /[\ud800-\udbff]/
+
 export function countCodePoints(text: string): number {
   let count = text.length
+  if (!highSurrogate.test(text)) return count
   for (let index = 0; index < text.length - 1; index++) {
     const unit = text.charCodeAt(index)
     if (unit < 0xd800 || unit > 0xdbff) continue

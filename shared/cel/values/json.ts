@@ -43,7 +43,7 @@ class JsonList extends PlainList {
   }
 }
 
-class JsonMap extends MapValue {
+export class JsonMap extends MapValue {
   override get isNative(): boolean {
     return true
   }
@@ -63,6 +63,17 @@ class JsonMap extends MapValue {
     // Ignore inherited properties such as `constructor`.
     if (typeof key !== 'string' || !Object.hasOwn(this.#json, key)) return undefined
     return fromJson(this.#json[key])
+  }
+
+  /** Follows nested objects without wrapping each one. Undefined if a key is missing or a parent is not an object. */
+  getNested(path: readonly string[]): Value | undefined {
+    let json: unknown = this.#json
+    for (const key of path) {
+      if (typeof json !== 'object' || json === null || Array.isArray(json) || !Object.hasOwn(json, key))
+        return undefined
+      json = (json as Readonly<Record<string, unknown>>)[key]
+    }
+    return fromJson(json)
   }
 
   keys(): Iterable<Value> {

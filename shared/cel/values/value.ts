@@ -234,6 +234,8 @@ export function matchesType(type: Type, value: Value): boolean {
     case 'param':
     case 'error':
       return true
+    case 'string':
+      return typeof value === 'string'
     case 'list': {
       if (!(value instanceof ListValue)) return false
       return value.size === 0 || matchesType(type.element, value.at(0))

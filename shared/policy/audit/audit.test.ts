@@ -340,3 +340,69 @@ it('includes a version in JSON, and rules and levels in SARIF', () => {
     ],
   })
 })
+
+const withSpec = (object: KubeObject, spec: object): KubeObject => ({
+  ...object,
+  spec: { ...(object.spec as object), ...spec },
+})
+
+function auditWithOneAuditor(policies: readonly KubeObject[], objects: readonly KubeObject[]) {
+  const bindings = policies.map(({ metadata }) => binding(metadata.name, ['Warn']))
+  const auditor = new Auditor(createCluster([...policies, ...bindings]), options)
+  return objects
+    .flatMap(object => auditor.audit(object, deployments).findings)
+    .map(({ policy, object, effect }) => `${policy} ${object.name} ${effect}`)
+}
+
+it('matches each object by its own name and labels', () => {
+  const rule = {
+    apiGroups: ['apps'],
+    apiVersions: ['v1'],
+    operations: ['CREATE'],
+    resources: ['deployments'],
+  }
+  const policies = [
+    withSpec(policy('labels', 'false'), {
+      matchConstraints: { resourceRules: [rule], objectSelector: { matchLabels: { tier: '' } } },
+    }),
+    withSpec(policy('names', 'false'), {
+      matchConstraints: {
+        resourceRules: [rule],
+        excludeResourceRules: [{ ...rule, resourceNames: ['x', 'z'] }],
+      },
+    }),
+  ]
+  const labeled = { ...deployment('z', 1), metadata: { name: 'z', namespace: 'a', labels: { tier: '' } } }
+  expect(auditWithOneAuditor(policies, [deployment('x', 1), deployment('y', 1), labeled])).toEqual([
+    'names y warned',
+    'labels z warned',
+  ])
+})
+
+it('does not reuse the result of an expression whose variables differ', () => {
+  const limit = (name: string, expression: string) =>
+    withSpec(policy(name, 'object.spec.replicas <= variables.max'), {
+      variables: [{ name: 'max', expression }],
+    })
+  expect(auditWithOneAuditor([limit('a', '5'), limit('b', '1')], [deployment('x', 3)])).toEqual([
+    'b x warned',
+  ])
+})
+
+it('counts a reused result against the cost budget', () => {
+  const validations = (count: number) =>
+    Array(count).fill({ expression: '!object.spec.text.contains(object.spec.part)' })
+  const policies = [1, 11, 12].map(count =>
+    withSpec(policy(`p${count}`, ''), { validations: validations(count) }),
+  )
+  // Each validation costs 900,007.
+  const object = withSpec(deployment('x', 1), { text: 'a'.repeat(90_000), part: 'b'.repeat(1000) })
+  expect(auditWithOneAuditor(policies, [object])).toEqual(['p12 x warned'])
+})
+
+it('reports an audit annotation that fails as a denial', () => {
+  const auditAnnotations = [{ key: 'team', valueExpression: 'string(object.metadata.labels.team)' }]
+  expect(
+    auditWithOneAuditor([withSpec(policy('p', 'true'), { auditAnnotations })], [deployment('x', 1)]),
+  ).toEqual(['p x denied'])
+})

@@ -1,16 +1,18 @@
 import type { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { evaluateValidatingPolicy } from '#shared/admission/evaluation/decisions.ts'
+import { type EvaluationContext, noVariables } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
   findRequestNamespace,
+  type MatchedTarget,
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
+import { type PassedValidations, screenValidatingPolicy } from '#shared/admission/evaluation/screening.ts'
 import { decodeMutated } from '#shared/admission/evaluation/versions.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import {
   formatConfigurationError,
   type Invocation,
-  matchPolicies,
   type PolicyMatchItem,
   policyStepLabels,
 } from '#shared/admission/trace/invocations.ts'
@@ -18,7 +20,7 @@ import { runMutatingPolicies } from '#shared/admission/trace/mutatingPolicies.ts
 import { createReinvocationState } from '#shared/admission/trace/reinvocationTracker.ts'
 import { TraceRun } from '#shared/admission/trace/traceRun.ts'
 import type { ClusterState, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
-import { getOrCreate } from '#shared/async/index.ts'
+import { getOrCreate, once } from '#shared/async/index.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
 import {
   formatPath,
@@ -29,7 +31,8 @@ import {
   type ResourceInfo,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import { admissionGroup, withPolicies } from './overlay.ts'
+import { MatchCache } from './matchCache.ts'
+import { admissionKindQuery, withPolicies } from './overlay.ts'
 import type { AuditEffect, AuditFinding, Coverage } from './types.ts'
 import { auditWebhook } from './webhookResult.ts'
 
@@ -59,6 +62,9 @@ interface MutableAuditResult {
   evaluations: number
 }
 
+/** What all policies share while they evaluate one object. */
+type ObjectContext = EvaluationContext & { readonly passed: PassedValidations }
+
 type Operation = 'CREATE' | 'UPDATE'
 
 const maxListedFields = 6
@@ -70,6 +76,7 @@ const maxListedFields = 6
 export class Auditor {
   readonly #clusterByOperation: readonly (readonly [Operation, ClusterState])[]
   readonly #options: AuditorOptions
+  readonly #matchCaches = new Map<ClusterState, MatchCache>()
 
   constructor(cluster: ClusterState, options: AuditorOptions) {
     this.#options = options
@@ -106,12 +113,26 @@ export class Auditor {
     object: KubeObject,
     results: MutableAuditResult,
   ): void {
-    const run = new TraceRun(request, cluster, this.#options)
-    for (const item of matchPolicies('validating', run)) {
-      if (item.type === 'invocation') {
-        results.evaluations++
-        results.findings.push(...getValidationFindings(item.invocation, run, object, results.coverage))
-      } else results.findings.push(...getMatchFindings(item, object))
+    const matchCache = getOrCreate(this.#matchCaches, cluster, () => new MatchCache(cluster, this.#options))
+    const createContext = (target: MatchedTarget): ObjectContext | null => {
+      const namespace = findRequestNamespace(request, cluster)
+      if (namespace.type === 'missing') return null
+      const run = { request, cluster, isCanceled: this.#options.isCanceled }
+      return {
+        ...withNamespace(createEvaluationContext(run, target, noVariables), namespace),
+        passed: new Map(),
+      }
+    }
+    const getRequestContext = once(() => createContext(request))
+    for (const item of matchCache.match(request)) {
+      if (item.type !== 'invocation') {
+        results.findings.push(...getMatchFindings(item, object))
+        continue
+      }
+      const { invocation } = item
+      const context = invocation.isEquivalent ? createContext(invocation) : getRequestContext()
+      results.evaluations++
+      results.findings.push(...getValidationFindings(invocation, context, object, results.coverage))
     }
   }
 
@@ -163,11 +184,6 @@ export class Auditor {
       }
     }
   }
-}
-
-/** Returns a query for all objects of an admission kind. */
-export function admissionKindQuery(kind: string) {
-  return { group: admissionGroup, version: '', kind, namespace: '', name: '' } as const
 }
 
 const policyCache = new WeakMap<KubeObject, Policy>()
@@ -238,50 +254,52 @@ function getMatchFindings(
   ]
 }
 
+/** @param requestContext null if the object's namespace does not exist */
 function getValidationFindings(
-  invocation: Invocation,
-  run: TraceRun,
+  { policy: compiled, binding, param }: Invocation,
+  requestContext: ObjectContext | null,
   object: KubeObject,
   coverage: Coverage[],
 ): readonly AuditFinding[] {
-  const { policy: compiled, binding, param } = invocation
-  const base = {
-    kind: policyStepLabels.validating.kind,
-    policy: compiled.policy.name,
+  const { kind } = policyStepLabels.validating
+  const { name: policy, failurePolicy } = compiled.policy
+  const toFinding = (effect: AuditEffect, message: string, field?: string): AuditFinding => ({
+    kind,
+    policy,
     binding: binding.name,
     ...(param.name === '' ? {} : { param: param.name }),
     object: toAuditedObject(object),
-  }
-  const namespace = findRequestNamespace(run.request, run.cluster)
-  if (namespace.type === 'missing')
-    return [{ ...base, effect: 'unknown', message: 'The object’s namespace does not exist.' }]
+    effect,
+    message,
+    ...omitUndefined({ field }),
+  })
+  if (requestContext === null) return [toFinding('unknown', 'The object’s namespace does not exist.')]
+  const { unknownVariables, isCanceled } = requestContext
+  const input =
+    param.object === null ? requestContext.input : { ...requestContext.input, params: param.object }
   const { variables } = compiled.expressions()
-  const baseContext = withNamespace(
-    createEvaluationContext(run, invocation, variables, param.object),
-    namespace,
+  const context = { input, unknownVariables, variables, isCanceled, omitValues: true }
+  const screening = screenValidatingPolicy(
+    compiled,
+    context,
+    param.object === null ? requestContext.passed : new Map(),
   )
-  const evalContext = { ...baseContext, omitValues: true }
-  const {
-    failures,
-    ignoredErrors,
-    unknownReason: validationUnknown,
-    conditions,
-  } = evaluateValidatingPolicy(compiled, evalContext)
+  const decision = screening === null ? evaluateValidatingPolicy(compiled, context) : null
+  if (screening === 'skipped' || decision?.conditions.type === 'false') return []
   const effect = toEffect(binding.validationActions)
-  if (conditions.type !== 'false')
-    coverage.push({
-      kind: base.kind,
-      policy: base.policy,
-      operation: run.request.operation,
-      isEnforced: effect === 'denied',
-    })
-  const unknownReason = conditions.type === 'unknown' ? conditions.reason : validationUnknown
+  coverage.push({ kind, policy, operation: input.request.operation, isEnforced: effect === 'denied' })
+  if (decision === null) return []
+  const { failures, ignoredErrors, annotations, conditions } = decision
+  const unknownReason = conditions.type === 'unknown' ? conditions.reason : decision.unknownReason
+  // An audit annotation error denies the request regardless of `validationActions`.
+  const annotationEffect = failurePolicy.value === 'Ignore' ? 'error' : 'denied'
   return [
-    ...failures.map(({ message, field }) => ({ ...base, effect, message, field })),
-    ...ignoredErrors.map(({ message, field }) => ({ ...base, effect: 'error' as const, message, field })),
-    ...(unknownReason === null
-      ? []
-      : [{ ...base, effect: 'unknown' as const, message: `Result unknown: ${unknownReason}.` }]),
+    ...failures.map(({ message, field }) => toFinding(effect, message, field)),
+    ...ignoredErrors.map(({ message, field }) => toFinding('error', message, field)),
+    ...annotations.flatMap(item =>
+      item.type === 'failed' ? toFinding(annotationEffect, item.message, item.field) : [],
+    ),
+    ...(unknownReason === null ? [] : [toFinding('unknown', `Result unknown: ${unknownReason}.`)]),
   ]
 }
 

@@ -20,7 +20,8 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import { admissionKindQuery, createAuditRequest, type ObjectAuditResult, toAuditedObject } from './auditor.ts'
+import { createAuditRequest, type ObjectAuditResult, toAuditedObject } from './auditor.ts'
+import { admissionKindQuery } from './overlay.ts'
 import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
 
 export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCanceled'> {

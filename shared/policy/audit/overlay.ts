@@ -10,6 +10,11 @@ import type { ObjectChange } from './types.ts'
 
 export const admissionGroup = 'admissionregistration.k8s.io'
 
+/** Returns a query for all objects of an admission kind. */
+export function admissionKindQuery(kind: string): ObjectQuery {
+  return { group: admissionGroup, version: '', kind, namespace: '', name: '' }
+}
+
 const keyOf = ({ metadata }: KubeObject): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`
 
 function matchesQuery(object: KubeObject, { group, kind, namespace, name }: ObjectQuery): boolean {

@@ -2,7 +2,8 @@ import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { guessResourceName, itemsOf, type ResourceInfo } from '#shared/kube/index.ts'
-import { admissionKindQuery, getParsedPolicy } from './auditor.ts'
+import { getParsedPolicy } from './auditor.ts'
+import { admissionKindQuery } from './overlay.ts'
 
 /** High-churn, machine-written resources that audits skip. */
 const skippedResources = new Set(['/events', 'events.k8s.io/events', 'coordination.k8s.io/leases'])

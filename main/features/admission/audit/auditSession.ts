@@ -6,7 +6,7 @@ import { type Clock, mapConcurrent, Observable, pause } from '#shared/async/inde
 import { AppError, type AppErrorBody, ignoreErrors, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '#shared/ipc/index.ts'
 import { getMinorOrNewest, itemsOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
-import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
+import { admissionKindQuery } from '#shared/policy/audit/overlay.ts'
 import { compactFinding } from '#shared/policy/audit/reported.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
 import type { AuditCaveats, AuditFinding, EngineAudit, UnevaluatedRule } from '#shared/policy/audit/types.ts'

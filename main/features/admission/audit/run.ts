@@ -3,12 +3,7 @@ import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { ClusterState, Dependency } from '#shared/apiserver/request/types.ts'
 import type { AuditFile } from '#shared/ipc/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
-import {
-  Auditor,
-  admissionKindQuery,
-  type ObjectAuditResult,
-  toAuditedObject,
-} from '#shared/policy/audit/auditor.ts'
+import { Auditor, type ObjectAuditResult, toAuditedObject } from '#shared/policy/audit/auditor.ts'
 import { compareFindings } from '#shared/policy/audit/compare.ts'
 import {
   EngineAuditor,
@@ -19,7 +14,7 @@ import {
 } from '#shared/policy/audit/engines.ts'
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
 import { compareResults, ImpactAggregator } from '#shared/policy/audit/impact.ts'
-import { withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
+import { admissionKindQuery, withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
 import {
   getLevelChange,
@@ -132,11 +127,18 @@ export class AuditRun {
       batch.inputs.set(key, input)
       return undefined
     })
+    const seenNamespaces = new Set<string | undefined>()
+    let isWaiting = false
     const results = objects.flatMap(object => {
       const info = this.#byKind.get(`${object.apiVersion} ${object.kind}`)
-      if (info === undefined || this.#isCanceled()) return []
+      const { namespace } = object.metadata
+      // A batch that waits is sent again, so one object of each namespace is enough to find what to load.
+      if (info === undefined || this.#isCanceled() || (isWaiting && seenNamespaces.has(namespace))) return []
       const native = scenarios.map(({ auditor }) => auditor.audit(object, info))
-      return [{ object, info, native, engines: scenarios.map(({ engines }) => engines.audit(object, info)) }]
+      const engines = scenarios.map(scenario => scenario.engines.audit(object, info))
+      if (!isFinal && !seenNamespaces.has(namespace)) isWaiting ||= this.#isWaiting(getDependencies())
+      seenNamespaces.add(namespace)
+      return [{ object, info, native, engines }]
     })
     if (this.#isCanceled() || (!isFinal && this.#isWaiting(getDependencies())))
       return this.#getProgress(getDependencies())

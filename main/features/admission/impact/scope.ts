@@ -14,9 +14,8 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
 import { getAffectedPolicyNames, isEngineObject } from '#shared/policy/audit/engines.ts'
-import { applyChanges } from '#shared/policy/audit/overlay.ts'
+import { admissionKindQuery, applyChanges } from '#shared/policy/audit/overlay.ts'
 import { beforeAndAfter, hasParamKind, usesParameter } from '#shared/policy/audit/parameters.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import { bindingKinds, policyKinds, webhookKinds } from '../policies.ts'
