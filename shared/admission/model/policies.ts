@@ -11,6 +11,7 @@ import {
   stringsOf,
 } from '#shared/kube/index.ts'
 import { type MatchCondition, readMatchConditions } from './conditions.ts'
+import { bindingFields, findUnknownField, policyFields } from './knownFields.ts'
 import { type Rule, readRules } from './rules.ts'
 import { type LabelSelector, readSelector } from './selectors.ts'
 import { readStringSetting, type Setting } from './setting.ts'
@@ -53,6 +54,8 @@ interface Mutation {
 
 /** A validating or mutating admission policy. Each `Setting` records whether it is explicit or a default. */
 export interface Policy {
+  /** The first field that Gatehouse does not model. */
+  readonly unknownField?: string | undefined
   readonly flavor: PolicyFlavor
   readonly name: string
   readonly apiVersion: string
@@ -81,6 +84,7 @@ interface ParamRef {
 }
 
 export interface Binding {
+  readonly unknownField?: string | undefined
   readonly flavor: PolicyFlavor
   readonly name: string
   readonly apiVersion: string
@@ -110,6 +114,7 @@ export function readPolicy(object: KubeObject): Policy {
     auditAnnotations: listOf(spec.auditAnnotations).map(readAuditAnnotation),
     mutations: listOf(spec.mutations).map(readMutation),
     reinvocationPolicy: flavor === 'mutating' ? readStringSetting(spec.reinvocationPolicy, 'Never') : null,
+    unknownField: findUnknownField(spec, 'spec', policyFields),
     typeChecking: readTypeChecking(object, flavor === 'validating', match.rules),
     managers: getFieldManagers(object),
   }
@@ -125,6 +130,7 @@ export function readBinding(object: KubeObject): Binding {
     paramRef: isMapping(spec.paramRef) ? readParamRef(spec.paramRef) : null,
     match: isMapping(spec.matchResources) ? readMatch(spec.matchResources) : null,
     validationActions: stringsOf(spec.validationActions),
+    unknownField: findUnknownField(spec, 'spec', bindingFields),
     managers: getFieldManagers(object),
   }
 }

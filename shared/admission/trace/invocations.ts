@@ -126,6 +126,12 @@ function matchOnePolicy(
   return bindings.flatMap(binding => {
     const bindingMatch = matchBinding(binding, request, cluster)
     if (bindingMatch.type !== 'matched') return handleMismatch(binding, bindingMatch)
+    const unknownField = policy.unknownField ?? binding.unknownField
+    if (unknownField !== undefined)
+      return stepItems(binding, {
+        outcome: 'unknown',
+        reason: `Gatehouse does not know the field ${unknownField}.`,
+      })
     const dependsOnContent = match.dependsOnContent || bindingMatch.dependsOnContent
     const lookup = collectParams(paramKind, binding, request, cluster)
     const assumption = binding.paramRef && getParamAssumption(paramKind)

@@ -406,3 +406,8 @@ it('reports an audit annotation that fails as a denial', () => {
     auditWithOneAuditor([withSpec(policy('p', 'true'), { auditAnnotations })], [deployment('x', 1)]),
   ).toEqual(['p x denied'])
 })
+
+it('has no result for a policy with an unknown field', () => {
+  const newer = withSpec(policy('p', 'true'), { validations: [{ expression: 'true', when: 'false' }] })
+  expect(auditWithOneAuditor([newer], [deployment('x', 1)])).toEqual(['p x unknown'])
+})

@@ -2,7 +2,7 @@
 
 import { evaluateEngines, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EngineResult } from '#shared/admission/engines/model.ts'
-import { findUnknownField } from '#shared/admission/engines/unknownFields.ts'
+import { findUnknownField } from '#shared/admission/model/knownFields.ts'
 import type { Operation, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
 import { CelError, compilePattern } from '#shared/cel/index.ts'

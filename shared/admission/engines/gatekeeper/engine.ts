@@ -1,3 +1,4 @@
+import { findUnknownField } from '#shared/admission/model/knownFields.ts'
 import { once } from '#shared/async/index.ts'
 import {
   apiVersionOf,
@@ -22,7 +23,7 @@ import type {
   Readiness,
 } from '../model.ts'
 import { memoizeByObject, mismatchToOutcome, notEvaluated } from '../outcomes.ts'
-import { findUnknownField, guardUnknownField } from '../unknownFields.ts'
+import { guardUnknownField } from '../unknownFields.ts'
 import {
   createConfigMatcher,
   findGatekeeperNamespace,

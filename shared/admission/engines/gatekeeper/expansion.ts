@@ -1,5 +1,6 @@
 /** ExpansionTemplates derive objects, such as a Pod, from a workload. Source: gatekeeper, pkg/expansion. */
 
+import { findUnknownField } from '#shared/admission/model/knownFields.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
@@ -17,7 +18,6 @@ import {
 } from '#shared/kube/index.ts'
 import type { CheckOutcome, EngineContext } from '../model.ts'
 import { notEvaluated, objectRequiredOutcome } from '../outcomes.ts'
-import { findUnknownField } from '../unknownFields.ts'
 import { appliesTo, matchesKinds, toResourceRules } from './match.ts'
 
 /** Cycles and very branched templates reach this limit. */

@@ -1,5 +1,6 @@
 /** A ConstraintTemplate's code. CEL takes precedence over Rego. Source: gatekeeper, pkg/drivers/k8scel. */
 
+import { findUnknownField } from '#shared/admission/model/knownFields.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
 import {
@@ -18,7 +19,6 @@ import {
 import { notListed } from '../matcher.ts'
 import type { CheckOutcome, EngineContext, EngineRule } from '../model.ts'
 import { compileAsNative, evaluateAsNative, mismatchToOutcome, readExpressions } from '../outcomes.ts'
-import { findUnknownField } from '../unknownFields.ts'
 import { createRegoRunner } from './rego.ts'
 
 export interface TemplateCode {

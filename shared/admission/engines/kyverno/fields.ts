@@ -1,7 +1,7 @@
 /** The fields of Kyverno 1.19's CRDs that Gatehouse models, or that cannot affect a result. */
 
+import { findUnknownField, type KnownFields, policyFields } from '#shared/admission/model/knownFields.ts'
 import type { EngineResource } from '../model.ts'
-import { findUnknownField, type KnownFields } from '../unknownFields.ts'
 import { isLegacy } from './spec.ts'
 
 const resourceKeys = 'annotations kinds name names namespaceSelector namespaces operations selector'
@@ -46,8 +46,6 @@ const getBlockFields = (path: string, depth: number): KnownFields => ({
 })
 
 const overrideKeys = 'action namespaceSelector namespaces'
-const validationKeys = 'expression message messageExpression reason'
-const ruleKeys = 'apiGroups apiVersions operations resourceNames resources scope'
 
 const legacyPolicy: KnownFields = {
   '': 'admission applyRules background emitWarning failurePolicy generateExisting generateExistingOnPolicyUpdate mutateExistingOnPolicyUpdate rules schemaValidation useServerSideApply validationFailureAction validationFailureActionOverrides webhookConfiguration webhookTimeoutSeconds',
@@ -65,22 +63,15 @@ const legacyPolicy: KnownFields = {
   'rules.validate.podSecurity': 'exclude level version',
   'rules.validate.podSecurity.exclude': exclusionKeys,
   'rules.validate.cel': 'auditAnnotations expressions generate paramKind paramRef variables',
-  'rules.validate.cel.expressions': validationKeys,
+  'rules.validate.cel.expressions': policyFields.validations,
 }
 
 const celPolicy: KnownFields = {
+  ...policyFields,
   '': 'auditAnnotations autogen evaluation failurePolicy matchConditions matchConstraints mutations reinvocationPolicy targetMatchConditions targetMatchConstraints validationActions validations variables webhookConfiguration',
-  auditAnnotations: 'key valueExpression',
   autogen: 'mutatingAdmissionPolicy podControllers validatingAdmissionPolicy',
   'autogen.podControllers': 'controllers',
   evaluation: 'admission background mode mutateExisting skipBackgroundRequests useServerSideApply',
-  matchConditions: 'expression name',
-  matchConstraints: 'excludeResourceRules matchPolicy namespaceSelector objectSelector resourceRules',
-  'matchConstraints.excludeResourceRules': ruleKeys,
-  'matchConstraints.resourceRules': ruleKeys,
-  mutations: 'applyConfiguration jsonPatch patchType',
-  validations: validationKeys,
-  variables: 'expression name',
   webhookConfiguration: 'timeoutSeconds',
 }
 
