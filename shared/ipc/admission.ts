@@ -96,6 +96,25 @@ export interface DryRunCheckResult {
   /** Differences between the predicted and observed outcome. */
   readonly differences: readonly string[]
   readonly durationMs: number
+  /** Set if Gatehouse called mutating webhooks itself. */
+  readonly webhookCalls?: WebhookCallReport
+}
+
+/** A webhook that the user agreed to call, at the address that the user saw. */
+const webhookConsent = z.strictObject({
+  configuration: z.string().max(253),
+  name: z.string().max(253),
+  address: z.string().max(4096),
+})
+
+export type WebhookConsent = z.infer<typeof webhookConsent>
+
+export interface WebhookCallReport {
+  readonly calledCount: number
+  /** Matching webhooks that were not called, or that gave no usable response. */
+  readonly skipped: readonly { readonly name: string; readonly reason: string }[]
+  /** How the object after all patches compares with the object that the dry run returned. */
+  readonly check: 'same' | 'different' | 'unchecked'
 }
 
 export type { FindingsView }
@@ -222,6 +241,10 @@ export const admission = {
       /** Whether the user agreed to call webhooks. Required in a read-only context. */
       consented: z.boolean().optional(),
     }),
+  ),
+  /** Like `admission.dryRun`, but also calls the given mutating webhooks. Never in a read-only context. */
+  'admission.callWebhooks': method<DryRunCheckResult>()(
+    z.strictObject({ context: contextId, query: traceQuery, webhooks: z.array(webhookConsent).max(1000) }),
   ),
   /** Tests a webhook with matching dry-run requests. A read-only context requires `consented`. */
   'admission.testWebhook': method<WebhookTest>()(

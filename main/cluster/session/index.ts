@@ -9,7 +9,7 @@ export { parseJson } from './response.ts'
 export { formatQuery } from './send.ts'
 export { openSession } from './session.ts'
 export { SignIns } from './signIns.ts'
-export { getSignatureOptions, trustExtraCas } from './trust.ts'
+export { getSignatureOptions, getTrustOptions, trustExtraCas, verifyHostname } from './trust.ts'
 export * from './typed/index.ts'
 export type * from './types.ts'
 export {

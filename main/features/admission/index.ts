@@ -39,6 +39,7 @@ import { readPolicies } from './policies.ts'
 import { traceStalledRequest } from './stalledRequests.ts'
 import { AdmissionWorker } from './trace/admissionWorker.ts'
 import type { TraceService } from './trace/handlers.ts'
+import { WebhookCaller } from './trace/webhookCaller.ts'
 import { violationHandlers } from './violations/index.ts'
 import { readBackendHealth, readWebhooks } from './webhooks.ts'
 
@@ -59,7 +60,7 @@ export { createBundleDecoder, createSnapshotChecks, ObservedCalls }
 export interface AdmissionDependencies extends ViewDependencies, SnapshotChecks {
   readonly traces: TraceService
   readonly releaseReader: (view: LiveView) => HelmRevisionReader
-  /** Opens a TCP connection to a Pod. Used to probe serving certificates after the user opts in. */
+  /** Opens a TCP connection to a Pod. Used to probe and call webhooks after the user opts in. */
   readonly openPort: OpenPortForward
   readonly opa: Pick<Opa, 'evaluate'>
 }
@@ -100,6 +101,11 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
     ...traces.handlers,
     ...auditHandlers(deps, audits),
     ...violationHandlers({ contexts, watches, clock, audits }),
+    'admission.callWebhooks': async ({ context, query, webhooks }, signal) => {
+      const api = contexts.get(context)
+      const caller = new WebhookCaller(api, openPort, webhooks)
+      return traces.dryRun(api, { ...query, assumeWebhooks: 'unknown' }, signal, caller)
+    },
     'admission.policies': ({ context }, notify) => startView(context, notify, readPolicies),
     'admission.catalog': ({ context }, notify) => {
       const liveView = createView(context, notify)

@@ -4,7 +4,14 @@ import { internalError } from '#shared/admission/model/statuses.ts'
 import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
 import { goStructJson } from '#shared/apiserver/go/index.ts'
 import { applyJsonPatch, decodePatch } from '#shared/apiserver/patch/jsonPatch.ts'
-import { type Fields, isEqual, isJsonObject, type JsonObject } from '#shared/kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  isEqual,
+  isJsonObject,
+  type JsonObject,
+  omitUndefined,
+} from '#shared/kube/index.ts'
 import { describeMutation } from './describeMutation.ts'
 import type { ReinvocationState } from './reinvocationTracker.ts'
 import type { TraceRun } from './traceRun.ts'
@@ -71,7 +78,13 @@ function invoke(invocation: WebhookInvocation, run: TraceRun): void {
     else {
       const patched = applyPatch(invocation, reply.object, patch, run)
       // A predicted patch may differ from the webhook's real operations, so it is not annotated.
-      if (patched && !reply.predicted) annotate(invocation, 'patch', { patch, patchType: 'JSONPatch' })
+      if (patched && !reply.predicted) {
+        const isSecret = reply.isDirect && run.request.kind.kind === 'Secret'
+        annotate(invocation, 'patch', {
+          patch: isSecret ? patch.map(hideValue) : patch,
+          patchType: 'JSONPatch',
+        })
+      }
       if (patched) recordResult(invocation, patched, run)
     }
   } else if (invocation.result?.type === 'unknown') {
@@ -82,6 +95,12 @@ function invoke(invocation: WebhookInvocation, run: TraceRun): void {
     )
   }
   run.denyWithFirst(invocation.rejections)
+}
+
+/** A patch can contain values that no version of the Secret has, so masking by value would miss them. */
+function hideValue(operation: unknown): unknown {
+  const { op, path, from, value } = fieldsOf(operation)
+  return omitUndefined({ op, path, from, value: value === undefined ? undefined : '(hidden)' })
 }
 
 const decodeErrorPrefix = 'received undecodable patch in webhook response: '

@@ -1,4 +1,4 @@
-import { resolveCallPath } from '#shared/admission/inventory/callPath.ts'
+import { type CallPath, resolveCallPath } from '#shared/admission/inventory/callPath.ts'
 import { getWebhookUrl, serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
@@ -21,15 +21,7 @@ export function findServiceError(
 ): ServiceError | null {
   const target = webhook.client.type === 'service' ? serviceOf(webhook) : null
   if (target === null) return null
-  // Treat an unserved kind as unknown, not as empty.
-  const listObjects = (group: string, kind: string, namespace: string): ObjectListState => {
-    const list = cluster.objects({ group, version: '', kind, namespace, name: '' })
-    return list.state === 'notServed' ? { state: 'loading' } : list
-  }
-  const { service } = resolveCallPath(webhook, {
-    services: namespace => listObjects('', 'Service', namespace),
-    slices: namespace => listObjects('discovery.k8s.io', 'EndpointSlice', namespace),
-  })
+  const { service } = readCallPath(webhook, cluster)
   if (service === null) return null
   const { namespace, name, port, path } = target
   const url = `${getWebhookUrl(webhook)}${path === '' ? '/' : ''}?timeout=${webhook.timeoutSeconds.value}s`
@@ -48,4 +40,16 @@ export function findServiceError(
     service.slicesError !== null || service.slicesState === 'loading' || service.slicesState === 'unreadable'
   if (areSlicesUnknown || service.ready > 0) return null
   return createError(`no endpoints available for service "${name}"`, 'has no ready endpoints')
+}
+
+export function readCallPath(webhook: Pick<Webhook, 'client'>, cluster: ClusterState): CallPath {
+  // Treat an unserved kind as unknown, not as empty.
+  const listObjects = (group: string, kind: string, namespace: string): ObjectListState => {
+    const list = cluster.objects({ group, version: '', kind, namespace, name: '' })
+    return list.state === 'notServed' ? { state: 'loading' } : list
+  }
+  return resolveCallPath(webhook, {
+    services: namespace => listObjects('', 'Service', namespace),
+    slices: namespace => listObjects('discovery.k8s.io', 'EndpointSlice', namespace),
+  })
 }

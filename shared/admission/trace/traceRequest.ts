@@ -3,6 +3,7 @@ import { finalPlugins, mutatingPlugins, validatingPlugins } from '#shared/apiser
 import { getPluginAssumptions } from '#shared/apiserver/plugins/unsimulatedPlugins.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { runConversion } from './conversionStep.ts'
+import type { DirectCallLookup } from './directCall.ts'
 import { finishTrace } from './engineSteps.ts'
 import { runMutatingPolicies } from './mutatingPolicies.ts'
 import { runMutatingWebhooks } from './mutatingWebhooks.ts'
@@ -20,6 +21,8 @@ export interface TraceOptions {
   /** Polled during evaluation. Returning true aborts the expression with an error. */
   readonly isCanceled?: () => boolean
   readonly engines?: EngineTraceOptions
+  /** Real responses of mutating webhooks, which take priority over predicted and assumed ones. */
+  readonly lookUpDirectCall?: DirectCallLookup
   /** Replaces the authorization step. */
   readonly authorize?: (run: TraceRun) => void
 }

@@ -13,6 +13,7 @@ import type {
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { type ClusterRecorder, createClusterRecorder } from './clusterRecorder.ts'
+import type { DirectCallLookup } from './directCall.ts'
 import { formatStaleWarning } from './stale.ts'
 import { Warnings } from './warnings.ts'
 
@@ -39,12 +40,14 @@ export interface TraceRunOptions {
   readonly engines?: EngineTraceOptions
   readonly policyCache: PolicyCache
   readonly isCanceled?: () => boolean
+  readonly lookUpDirectCall?: DirectCallLookup
 }
 
 /** The mutable state of one request as it passes through the admission chain. */
 export class TraceRun {
   readonly policyCache: PolicyCache
   readonly isCanceled: (() => boolean) | undefined
+  readonly lookUpDirectCall: DirectCallLookup | undefined
   readonly engines: EngineTraceOptions
   readonly cluster: ClusterState
   /**
@@ -75,6 +78,7 @@ export class TraceRun {
   constructor(request: TraceRequest, cluster: ClusterState, options: TraceRunOptions) {
     this.policyCache = options.policyCache
     this.isCanceled = options.isCanceled
+    this.lookUpDirectCall = options.lookUpDirectCall
     this.engines = options.engines ?? {}
     this.#request = request
     this.#recorder = createClusterRecorder(cluster)

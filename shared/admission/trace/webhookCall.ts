@@ -1,3 +1,4 @@
+import { toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
 import { convertObject } from '#shared/admission/evaluation/versions.ts'
 import { requestDeadlineSeconds } from '#shared/admission/inventory/chains.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
@@ -11,8 +12,9 @@ import type {
   WebhookResponse,
 } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
+import { findReviewVersion, hasSideEffects } from './directCall.ts'
 import { getAllowedOutcome, predictWebhook } from './engineSteps.ts'
-import { findServiceError } from './serviceError.ts'
+import { findServiceError, readCallPath } from './serviceError.ts'
 import { branch, type TraceRun } from './traceRun.ts'
 
 /**
@@ -22,6 +24,8 @@ import { branch, type TraceRun } from './traceRun.ts'
 export type CallResult = {
   /** Step fields predicted from policies. Set only for Kyverno and Gatekeeper webhooks. */
   readonly predicted?: Partial<TraceStep>
+  /** The result of a call that Gatehouse sent. */
+  readonly isDirect?: true
 } & (
   | {
       readonly type: 'allowed'
@@ -50,13 +54,12 @@ export function callWebhook(
 ): CallResult {
   const { request, cluster } = run
   const { name } = webhook
-  const hasSideEffects = webhook.sideEffects.value !== 'None' && webhook.sideEffects.value !== 'NoneOnDryRun'
-  if (request.dryRun && hasSideEffects) {
+  if (request.dryRun && hasSideEffects(webhook)) {
     const status = badRequest(`admission webhook ${JSON.stringify(name)} does not support dry run`)
     const reason = `sideEffects is ${webhook.sideEffects.value || 'not set'}, so dry runs are rejected regardless of failurePolicy.`
     return { type: 'rejected', status, reason, wasSent: false }
   }
-  if (!webhook.reviewVersions.value.some(version => version === 'v1' || version === 'v1beta1')) {
+  if (findReviewVersion(webhook) === undefined) {
     const message =
       'could not create admission objects: webhook does not accept known AdmissionReview versions (v1, v1beta1)'
     return { type: 'failed', message, wasSent: false }
@@ -78,6 +81,17 @@ export function callWebhook(
     object: object.type === 'converted' ? object.object : null,
     oldObject: oldObject.type === 'converted' ? oldObject.object : null,
   }
+  const response =
+    webhook.phase === 'mutating' &&
+    run.lookUpDirectCall?.({
+      webhook,
+      path: readCallPath(webhook, run.clusterWithoutErrorLog),
+      round,
+      request: toRequestAttributes(request, match),
+      object: webhookCall.object,
+      oldObject: webhookCall.oldObject,
+    })
+  if (response) return { ...handleResponse(webhook, response, webhookCall.object, run), isDirect: true }
   return resolveResponse(webhook, match, cluster.webhookResponse(webhookCall), webhookCall.object, run)
 }
 
@@ -117,8 +131,7 @@ function handleResponse(
   if (response.type === 'failed')
     return { type: 'failed', message: formatCallError(response.message), wasSent: true }
   // The API server does not verify v1beta1 responses.
-  const isV1 =
-    webhook.reviewVersions.value.find(version => version === 'v1' || version === 'v1beta1') === 'v1'
+  const isV1 = findReviewVersion(webhook) === 'v1'
   if (webhook.phase === 'validating' && response.patch !== undefined && isV1) {
     const message = 'received invalid webhook response: validating webhook may not return response.patch'
     return { type: 'failed', message, wasSent: true }

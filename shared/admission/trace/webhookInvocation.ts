@@ -58,6 +58,7 @@ export class WebhookInvocation {
       round: this.context.round,
       ...toMatchedAsField(match),
       ...(expressions.length > 0 && { expressions }),
+      ...(this.result?.isDirect && { certainty: 'observed', isDirectCall: true }),
       ...(!this.#isCertain && { certainty: 'unknown' }),
     }
     this.context.run.addStep(

@@ -162,6 +162,8 @@ export interface TraceStep {
   readonly evidence?: readonly Evidence[]
   /** The possible outcomes, if the webhook's response is unknown. */
   readonly branches?: readonly Branch[]
+  /** Gatehouse called this webhook itself, through a port forward. */
+  readonly isDirectCall?: true
   /** True if an earlier step denied the request. */
   readonly isNotReached?: boolean
   /** On a schema step: the kind's own validation rules are not modeled, so the API server may still reject the object. */

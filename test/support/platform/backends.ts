@@ -11,6 +11,7 @@ import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
 import { createSecureContext } from 'node:tls'
 import { convert, createKeyPair, type KeyPair, type Review } from '../realistic/conversion.ts'
+import { servePortForward } from './portForward.ts'
 
 export const hosts = {
   ingress: 'ingress-nginx-controller-admission.ingress-nginx.svc',
@@ -21,8 +22,19 @@ export const hosts = {
 
 export type Malfunction = 'http500' | 'invalidResponse' | 'untrustedCertificate'
 
+type WebhookHandler = (review: unknown, request: IncomingMessage) => object
+
+export const patchResponse = (patch: readonly object[]): object =>
+  patch.length === 0 ? {} : { patchType: 'JSONPatch', patch: btoa(JSON.stringify(patch)) }
+
+const sidecar = { name: 'mesh-proxy', image: 'registry.example.com/proxy:1' }
+const injectSidecar: WebhookHandler = () =>
+  patchResponse([{ op: 'add', path: '/spec/containers/-', value: sidecar }])
+
 export interface Backends {
-  readonly apiServerFlag: string
+  readonly apiServerFlags: readonly string[]
+  /** The fields of each webhook's response, by URL path. Other paths allow the request. */
+  readonly webhooks: Map<string, WebhookHandler>
   readonly tls: KeyPair
   /** A valid certificate that did not sign the serving certificate. */
   readonly otherCa: string
@@ -34,13 +46,17 @@ export interface Backends {
 }
 
 const listeningPorts = /:(8443|6443)$/
+const nodeAddress = '127.0.0.1'
 const groupVersion = 'metrics.k8s.io/v1beta1'
 const metricsKinds = [
   { name: 'nodes', kind: 'NodeMetrics', namespaced: false, verbs: ['get', 'list'] },
   { name: 'pods', kind: 'PodMetrics', namespaced: true, verbs: ['get', 'list'] },
 ]
 
-async function respond(request: IncomingMessage): Promise<object | undefined> {
+async function respond(
+  request: IncomingMessage,
+  webhooks: Backends['webhooks'],
+): Promise<object | undefined> {
   const [path = ''] = (request.url ?? '').split('?')
   if (path === `/apis/${groupVersion}`)
     return { apiVersion: 'v1', kind: 'APIResourceList', groupVersion, resources: metricsKinds }
@@ -50,13 +66,18 @@ async function respond(request: IncomingMessage): Promise<object | undefined> {
   }
   const review = (await json(request)) as Review
   if (path === '/convert') return convert(review)
-  return { ...review, request: undefined, response: { uid: review.request.uid, allowed: true } }
+  return {
+    ...review,
+    request: undefined,
+    response: { uid: review.request.uid, allowed: true, ...webhooks.get(path)?.(review, request) },
+  }
 }
 
 export async function startBackends(folder: string): Promise<Backends> {
   const untrustedPair = await createKeyPair(folder, Object.values(hosts))
   const tls = await createKeyPair(folder, Object.values(hosts))
   const malfunctions = new Map<string, Malfunction>()
+  const webhooks = new Map([['/inject', injectSidecar]])
   const podServer = createTlsServer({
     ...tls,
     SNICallback: (host, done) =>
@@ -67,15 +88,26 @@ export async function startBackends(folder: string): Promise<Backends> {
   })
   podServer.on('request', async (request, response) => {
     const malfunction = malfunctions.get(request.headers.host?.split(':')[0] ?? '')
-    const body = await respond(request).catch(() => undefined)
+    const body = await respond(request, webhooks).catch(() => undefined)
     const code = malfunction === 'http500' ? 500 : body ? 200 : 404
     // A reused connection would outlive its Pod.
     response.writeHead(code, { 'content-type': 'application/json', connection: 'close' })
     response.end(malfunction ? 'unavailable' : JSON.stringify(body))
   })
+  // The same server also responds in the kubelet's place, but only to port forwards.
+  podServer.on('upgrade', (request, socket, head) => {
+    if (!request.url?.startsWith('/portForward/')) socket.destroy()
+    else
+      servePortForward(
+        request,
+        socket,
+        head,
+        (port, stream) => listeningPorts.test(`:${port}`) && podServer.emit('connection', stream),
+      )
+  })
   const proxy = createServer().on('connect', (request, socket) => {
     socket.on('error', () => socket.destroy())
-    if (listeningPorts.test(request.url ?? ''))
+    if (listeningPorts.test(request.url ?? '') || request.url?.startsWith(`${nodeAddress}:`))
       socket.write('HTTP/1.1 200 OK\r\n\r\n', () => podServer.emit('connection', socket))
     else socket.end('HTTP/1.1 502 connection refused\r\n\r\n')
   })
@@ -90,8 +122,14 @@ export async function startBackends(folder: string): Promise<Backends> {
     egressSelections: [{ name: 'cluster', connection }],
   }
   await writeFile(`${udsName}.json`, JSON.stringify(configuration))
+  const kubeletCa = join(folder, 'kubelet-ca.crt')
+  await writeFile(kubeletCa, tls.cert)
   return {
-    apiServerFlag: `--egress-selector-config-file=${udsName}.json`,
+    apiServerFlags: [
+      `--egress-selector-config-file=${udsName}.json`,
+      `--kubelet-certificate-authority=${kubeletCa}`,
+    ],
+    webhooks,
     tls,
     otherCa: untrustedPair.cert,
     malfunctions,

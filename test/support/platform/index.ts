@@ -78,7 +78,7 @@ export async function startPlatform(options: ClusterOptions = {}): Promise<Platf
   }
   try {
     const objects = existsSync(platformArchive) ? upstreamObjects(folder, backends.tls) : upstreamSubstitutes
-    cluster = await startCluster({ ...options, apiServerFlags: [backends.apiServerFlag] })
+    cluster = await startCluster({ ...options, apiServerFlags: backends.apiServerFlags })
     const platform = { cluster, api: new Api(cluster), backends, stop }
     await install(platform, [...commonObjects, ...objects])
     return platform

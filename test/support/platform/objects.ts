@@ -114,7 +114,7 @@ export const injectorWebhook: KubeObject = object(
     webhooks: [
       webhook(
         'inject.example.com',
-        injector.service.metadata,
+        { ...injector.service.metadata, path: '/inject' },
         rule('', 'pods', ['CREATE']),
         inNamespace('mesh'),
       ),

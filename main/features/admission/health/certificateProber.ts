@@ -6,13 +6,13 @@ import { checkServingCertificate } from '#shared/admission/health/servingCertifi
 import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { appError, isAppError, isCanceled } from '#shared/errors/index.ts'
-import { findServicePort, resolveTargetPort } from '#shared/kinds/index.ts'
+import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { describeCertificate, isTrusted, readPem } from '../bundle.ts'
 import { CertificateLookup, unknownResult, type WebhookService } from './certificateLookup.ts'
 import { fetchCertificateChain } from './handshake.ts'
+import { findPodPort } from './podPort.ts'
 
 /**
  * Opens a TCP connection to a Pod's port.
@@ -65,7 +65,7 @@ export class CertificateProber extends CertificateLookup<ProbeResult> {
   protected async load(entry: WebhookEntry): Promise<ProbeResult> {
     const { serverName } = entry.path
     try {
-      const { pod, port } = await this.#resolveTarget(entry)
+      const { pod, port } = await findPodPort(this.api, entry.path, this.signal)
       const target = { namespace: pod.namespace, pod: pod.name, port }
       const stream = await this.#openPortForward(this.api.session, target, this.signal)
       return { chain: await fetchCertificateChain(stream, serverName, this.signal), pod, serverName }
@@ -74,25 +74,6 @@ export class CertificateProber extends CertificateLookup<ProbeResult> {
       if (!isAppError(error)) throw error
       return { reason: [error.body.message, ...(error.body.causes ?? []).slice(0, 1)].join(' ') }
     }
-  }
-
-  /** Finds a ready Pod behind the Service and resolves the target port. */
-  async #resolveTarget({ path }: WebhookEntry): Promise<{ readonly pod: ObjectRef; readonly port: number }> {
-    const { service } = path
-    const readyPod = service?.pods.find(({ isReady, isTerminating }) => isReady && !isTerminating)
-    if (service === null || readyPod === undefined) throw appError('gone', 'The Service has no ready Pod.')
-    const [serviceObject, pod] = await Promise.all([
-      this.api.get(service.ref, this.signal),
-      this.api.get(readyPod.ref, this.signal),
-    ])
-    const servicePort = findServicePort(serviceObject, String(service.port))
-    const port = servicePort === null ? null : resolveTargetPort(serviceObject, servicePort, pod.spec)
-    if (port === null)
-      throw appError(
-        'gone',
-        `Service port ${service.port} does not map to a port of Pod ${readyPod.ref.name}.`,
-      )
-    return { pod: readyPod.ref, port }
   }
 }
 

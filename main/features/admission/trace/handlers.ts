@@ -19,6 +19,7 @@ import {
 } from './runTrace.ts'
 import { buildPolicyTest } from './saveTest.ts'
 import type { TraceResult, TraceSession } from './traceSession.ts'
+import type { WebhookCaller } from './webhookCaller.ts'
 
 type Method = 'trace' | 'dryRun' | 'evaluate' | 'functions' | 'saveTest' | 'testWebhook'
 type Handlers = Pick<HandlersOf<'admission'>, `admission.${Method}`>
@@ -34,7 +35,12 @@ export interface TraceService {
   /** @throws AppError */
   trace(api: ApiClient, query: TraceQuery, signal: AbortSignal): Promise<TraceResult>
   /** @throws AppError */
-  dryRun(api: ApiClient, query: TraceQuery, signal: AbortSignal): Promise<DryRunCheckResult>
+  dryRun(
+    api: ApiClient,
+    query: TraceQuery,
+    signal: AbortSignal,
+    caller?: WebhookCaller,
+  ): Promise<DryRunCheckResult>
   /** Opens a trace that updates as the cluster changes. The caller must close it. */
   watch(api: ApiClient, query: TraceQuery, options: StreamOptions): ReturnType<Handlers['admission.trace']>
   /** Opens a batch of traces that share state. The caller must close it. */
@@ -54,7 +60,7 @@ export function createTraceService(deps: TraceDependencies): TraceService {
   const playgroundWorker = new AdmissionWorker()
   return {
     trace: (api, query, signal) => traceOnce({ deps, api, worker, signal }, query),
-    dryRun: (api, query, signal) => dryRunOnce({ deps, api, worker, signal }, query),
+    dryRun: (api, query, signal, caller) => dryRunOnce({ deps, api, worker, signal }, query, caller),
     watch: (api, query, options) => openStream(deps, api, query, { ...options, worker }),
     openBatch: (api, options) => new TraceBatch(deps, api, { ...options, worker }),
     runBatch: (api, signal, traceAll) => runTraceBatch(deps, api, { signal, worker }, traceAll),

@@ -1,3 +1,5 @@
+import { hash } from 'node:crypto'
+import type { DirectCall } from '#shared/admission/trace/directCall.ts'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionKind, KubeObject, ObjectQuery } from '#shared/kube/index.ts'
 
@@ -36,3 +38,11 @@ export function dependencyKey(dependency: Dependency): string {
 
 /** The key of an object within a query result. */
 export const objectKey = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ''}/${metadata.name}`
+
+/** A response is valid only for the exact request that the webhook received. */
+export function directCallKey({ webhook, round, request, object, oldObject }: DirectCall): string {
+  return hash(
+    'sha256',
+    JSON.stringify([webhook.configuration, webhook.name, round, request, object, oldObject]),
+  )
+}

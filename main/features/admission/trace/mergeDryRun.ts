@@ -1,5 +1,6 @@
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
+import type { WebhookCallReport } from '#shared/ipc/index.ts'
 import { formatPath, isMapping, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 import { type DryRunResponse, isTimeout } from './dryRun.ts'
 import { withObservedRules } from './observedRules.ts'
@@ -10,6 +11,7 @@ export interface DryRunComparison {
   readonly trace: Trace
   /** User-facing descriptions of where the dry run differs from the prediction. */
   readonly differences: readonly string[]
+  readonly check: WebhookCallReport['check']
 }
 
 const maxListedFields = 6
@@ -19,7 +21,11 @@ export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunCompa
   const differences: string[] = []
   const { allowed, code, reason, message } = response
   if (isTimeout(message))
-    return { trace: applyTimeout(trace, response), differences: ['The dry run timed out.'] }
+    return {
+      trace: applyTimeout(trace, response),
+      differences: ['The dry run timed out.'],
+      check: 'unchecked',
+    }
   const steps = allowed
     ? applyAllowedResult(trace, response, differences)
     : applyDeniedResult(trace, response, differences)
@@ -27,8 +33,10 @@ export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunCompa
   const stepsWithWarnings = withWarnings(trace, attributedSteps, response.warnings, differences)
   const merged = allowed ? applyReturnedObject(trace, stepsWithWarnings, response.object, differences) : null
   const { pods: _pods, ...traceWithoutPods } = trace
+  const isContradicted = allowed && trace.steps.some(step => step.isDirectCall && step.outcome === 'denied')
   return {
     differences,
+    check: isContradicted ? 'different' : (merged?.check ?? 'unchecked'),
     trace: {
       ...traceWithoutPods,
       verdict: allowed ? 'allowed' : 'denied',
@@ -46,34 +54,36 @@ function applyReturnedObject(
   steps: readonly TraceStep[],
   object: JsonObject | null,
   differences: string[],
-): Pick<Trace, 'steps' | 'objects'> {
+): Pick<Trace, 'steps' | 'objects'> & Pick<DryRunComparison, 'check'> {
   const predicted = trace.objects.at(-1) ?? null
-  if (object === null || predicted === null) return { steps, objects: trace.objects }
+  if (object === null || predicted === null) return { steps, objects: trace.objects, check: 'unchecked' }
   const fields = findDifferingFields(predicted, object)
   const objects = [...trace.objects, omitServerMetadata(object, predicted)]
-  if (fields.length === 0) return { steps, objects }
+  if (fields.length === 0) return { steps, objects, check: 'same' }
+  const check = 'different'
   const mutatorIndexes = trace.steps.flatMap((step, index) => (hasUnknownMutation(step) ? [index] : []))
   const change = { before: trace.objects.length - 1, after: trace.objects.length }
   const [firstIndex] = mutatorIndexes
   if (firstIndex === undefined) {
     differences.push(`The dry run returned different values than predicted for ${formatFields(fields)}.`)
-    return { steps, objects }
+    return { steps, objects, check }
   }
-  if (mutatorIndexes.length === 1) {
+  // A webhook that Gatehouse called after an unknown mutation may have seen a different object.
+  const uncertainCalls = trace.steps.filter(step => step.isDirectCall && step.certainty === 'unknown')
+  if (mutatorIndexes.length === 1 && uncertainCalls.length === 0) {
     const reason = `The dry run shows that this step changed ${formatFields(fields)}.`
     const step = { ...markObserved(steps[firstIndex] as TraceStep, 'mutated', reason), change }
-    return { steps: steps.with(firstIndex, step), objects }
+    return { steps: steps.with(firstIndex, step), objects, check }
   }
-  const candidates = [
-    ...new Set(mutatorIndexes.map(index => trace.steps[index]?.webhook ?? trace.steps[index]?.name ?? '')),
-  ]
+  const mutators = [...trace.steps.filter(hasUnknownMutation), ...uncertainCalls]
+  const candidates = [...new Set(mutators.map(({ webhook, name }) => webhook ?? name))]
   const reason = `At least one of ${candidates.join(', ')} changed ${formatFields(fields)}. The dry run does not show which one made the change.`
   const markedSteps = steps.map((step, index) =>
     mutatorIndexes.includes(index) ? { ...step, reason } : step,
   )
   const lastIndex = mutatorIndexes.at(-1) ?? firstIndex
   const lastStep = { ...(markedSteps[lastIndex] as TraceStep), change: { ...change, candidates } }
-  return { steps: markedSteps.with(lastIndex, lastStep), objects }
+  return { steps: markedSteps.with(lastIndex, lastStep), objects, check }
 }
 
 /** Whether a step's changes to the object are unknown. */

@@ -1,10 +1,12 @@
 import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
+import type { DirectCall } from '#shared/admission/trace/directCall.ts'
 import type {
   AssumeWebhooks,
   Dependency,
   SchemaLookup,
   Trace,
   TraceRequest,
+  WebhookResponse,
 } from '#shared/apiserver/request/types.ts'
 import type { AuditFile, PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
@@ -72,6 +74,8 @@ export interface TraceJob extends RequestJob {
   readonly assumeWebhooks: AssumeWebhooks
   /** Results of the `queries` from an earlier run of the same job, by key. */
   readonly regoResults?: ReadonlyMap<string, RegoResult>
+  /** Results of earlier `nextCall`s, by `directCallKey`. If set, a workload's Pod needs its own job. */
+  readonly webhookResponses?: ReadonlyMap<string, WebhookResponse | null> | undefined
 }
 
 /** A job for the admission worker. */
@@ -122,6 +126,8 @@ export interface JobResults extends FindingJobResults {
     readonly durationMs: number
     /** Rego that must run before the trace is complete. */
     readonly queries: readonly RegoQuery[]
+    /** The first call to a mutating webhook that `webhookResponses` has no result for. */
+    readonly nextCall?: DirectCall | undefined
   }
   readonly evaluate: DependencyReport & { readonly result: PlaygroundResult }
   readonly beginAudit: AuditProgress

@@ -192,6 +192,8 @@ function markPassed(step: TraceStep, evidence: string): TraceStep {
     const result = 'This step passed, although Gatehouse predicted that it would not be reached.'
     return markObserved(rest, 'passed', `${result} ${evidence}`)
   }
+  // The dry run shows that the webhook allowed the request, but not that it left the real object unchanged.
+  if (step.isDirectCall && step.outcome === 'passed') return step
   switch (step.outcome) {
     case 'called': {
       const result =

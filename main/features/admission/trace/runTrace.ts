@@ -3,7 +3,7 @@ import type { SnapshotChecks, Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { createPodRequest, getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
-import type { Trace } from '#shared/apiserver/request/types.ts'
+import type { Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
@@ -12,7 +12,7 @@ import type { AdmissionWorker } from './admissionWorker.ts'
 import { type DryRunResponse, dryRun } from './dryRun.ts'
 import type { ManifestError } from './manifest.ts'
 import { type MaskSecret, maskSecretsIn, maskTrace } from './mask.ts'
-import { mergeDryRun } from './mergeDryRun.ts'
+import { type DryRunComparison, mergeDryRun } from './mergeDryRun.ts'
 import { applySizeLimits } from './size.ts'
 import {
   type TraceResult,
@@ -20,6 +20,7 @@ import {
   type TraceSessionOptions,
   type TraceSessionState,
 } from './traceSession.ts'
+import type { WebhookCaller } from './webhookCaller.ts'
 
 export interface TraceDependencies extends SnapshotChecks {
   readonly contexts: OpenContexts
@@ -43,7 +44,7 @@ export interface TraceCall {
 
 type RunOptions = Pick<
   TraceSessionOptions,
-  'dryRun' | 'playgroundInput' | 'isForRenderer' | 'isPodOnly' | 'batch'
+  'dryRun' | 'playgroundInput' | 'isForRenderer' | 'isPodOnly' | 'batch' | 'now' | 'webhookResponses'
 >
 
 /** Opens a trace session. The caller closes it. */
@@ -59,15 +60,27 @@ export function openSession(
   return new TraceSession({ api, watches, clock, opa, wrapSources, isSnapshot, ...options }, query)
 }
 
-/** Runs a session until its first result. @throws AppError on timeout */
+/**
+ * Runs a session until its first result.
+ * @param caller calls each mutating webhook that the trace reaches, after which the request is traced again
+ * @throws AppError on timeout
+ */
 export async function runOnce(
   { deps, api, worker, signal }: TraceCall,
   query: TraceQuery,
   options: RunOptions,
+  caller?: WebhookCaller,
 ) {
-  const session = openSession(deps, api, query, { ...options, worker })
+  // With a fixed time, each repetition of the trace produces the same objects.
+  const replayOptions = caller && { webhookResponses: caller.responses, now: deps.clock.now() }
+  const session = openSession(deps, api, query, { ...options, ...replayOptions, worker })
   try {
-    const state = await waitForResult(session, deps.clock, signal)
+    let state = await waitForResult(session, deps.clock, signal)
+    while (caller && state.state === 'traced' && state.nextCall) {
+      await caller.call(state.nextCall, signal)
+      session.setQuery({ ...query })
+      state = await waitForResult(session, deps.clock, signal)
+    }
     return { state, secrets: [...session.loadedSecrets()], loaded: session.getLoadedObjects() }
   } finally {
     session.close()
@@ -82,13 +95,21 @@ export async function traceOnce(call: TraceCall, query: TraceQuery): Promise<Tra
   return { ...prediction, trace: maskTrace(trace, secrets, call.deps.maskSecret) }
 }
 
-/** Traces a request, sends it as a dry run, and compares the results. @throws AppError */
-export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<DryRunCheckResult> {
+/**
+ * Traces a request, sends it as a dry run, and compares the results.
+ * @param caller adds the real responses of mutating webhooks to the trace before the comparison
+ * @throws AppError
+ */
+export async function dryRunOnce(
+  call: TraceCall,
+  query: TraceQuery,
+  caller?: WebhookCaller,
+): Promise<DryRunCheckResult> {
   const { deps, api, signal } = call
   if (deps.isSnapshot(api.context)) throw snapshotDryRunError(api.context)
-  const { state, secrets } = await runOnce(call, query, { dryRun: true })
-  const prediction = requireTrace(state)
-  const response = await dryRun(api, prediction.request, query.user, signal)
+  const firstRun = await runOnce(call, query, { dryRun: true })
+  // The dry run comes first. It fails for a user who cannot be impersonated, before any webhook is called.
+  const response = await dryRun(api, requireTrace(firstRun.state).request, query.user, signal)
   const webhook = findSideEffectWebhook(response)
   const { object: _object, ...outcome } = response
   const { code, message, warnings } = outcome
@@ -99,30 +120,55 @@ export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<Dr
     ]
     return { ...outcome, trace, differences }
   }
-  const { trace, differences } = mergeDryRun(applySizeLimits(prediction.trace, prediction.request), response)
-  const objects = trace.objects as unknown as readonly KubeObject[]
-  const messages = maskSecretsIn({ message, warnings, differences }, [...secrets, ...objects])
-  const masked = maskTrace(trace, secrets, deps.maskSecret)
+  const { state, secrets } = caller ? await runOnce(call, query, { dryRun: true }, caller) : firstRun
+  const prediction = requireTrace(state)
+  const { trace, differences, check } = mergeDryRun(
+    applySizeLimits(prediction.trace, prediction.request),
+    response,
+  )
   // The workload's own mutations may have copied Secret values into the template.
-  const pods = maskSecretsIn(await traceWorkloadPod(call, query, prediction, response), secrets)
-  return { ...outcome, ...messages, trace: pods === null ? masked : { ...masked, pods } }
+  const pod = maskSecretsIn(
+    await traceWorkloadPod(call, query, prediction.request, response, caller),
+    secrets,
+  )
+  const checks = [check, pod?.check]
+  const worstCheck = (['different', 'unchecked'] as const).find(item => checks.includes(item)) ?? check
+  const podDifferences = caller && pod ? pod.differences.map(text => `Pod: ${text}`) : []
+  const objects = trace.objects as unknown as readonly KubeObject[]
+  const messages = maskSecretsIn({ message, warnings, differences: [...differences, ...podDifferences] }, [
+    ...secrets,
+    ...objects,
+  ])
+  const report = caller && { webhookCalls: { ...caller.report, check: worstCheck } }
+  const masked = maskTrace(trace, secrets, deps.maskSecret)
+  return { ...outcome, ...messages, ...report, trace: pod === null ? masked : { ...masked, pods: pod.trace } }
 }
 
 /** Traces and dry-runs the Pod of the workload that a dry run returned. Returns null for other objects. */
 async function traceWorkloadPod(
   call: TraceCall,
   query: TraceQuery,
-  { request }: TraceResult,
+  request: TraceRequest,
   { object }: DryRunResponse,
-): Promise<Trace | null> {
+  caller?: WebhookCaller,
+): Promise<DryRunComparison | null> {
   const { operation, subresource, namespace } = request
   if (operation === 'DELETE' || subresource !== '' || getWorkloadTemplate(object) === undefined) return null
   const { old: _old, ...rest } = query
   const text = JSON.stringify(object)
   const podQuery: TraceQuery = { ...rest, operation: 'CREATE', object: { type: 'text', text } }
-  const { state, secrets } = await runOnce(call, podQuery, { dryRun: false, isPodOnly: true })
-  const pods = await dryRunPod(call.api, { object, namespace }, requireTrace(state).trace, call.signal)
-  return maskTrace(pods, secrets, call.deps.maskSecret)
+  const { state, secrets } = await runOnce(call, podQuery, { dryRun: false, isPodOnly: true }, caller)
+  const { trace, differences, check } = await dryRunPod(
+    call.api,
+    { object, namespace },
+    requireTrace(state).trace,
+    call.signal,
+  )
+  return {
+    trace: maskTrace(trace, secrets, call.deps.maskSecret),
+    differences: maskSecretsIn(differences, secrets),
+    check,
+  }
 }
 
 /** The webhook whose side effects made the API server reject the dry run, or null. */
@@ -193,18 +239,19 @@ async function dryRunPod(
   workload: { readonly object: JsonObject | null; readonly namespace: string },
   predicted: Trace,
   signal: AbortSignal,
-): Promise<Trace> {
+): Promise<DryRunComparison> {
   const request = createPodRequest(workload.object, workload.namespace)
-  if (request === null) return predicted
-  const markUnconfirmed = (reason: string): Trace => {
+  const unchecked: DryRunComparison = { trace: predicted, differences: [], check: 'unchecked' }
+  if (request === null) return unchecked
+  const markUnconfirmed = (reason: string): DryRunComparison => {
     const note = `The Pod's result is a prediction, because its dry run failed: ${reason}`
-    return { ...predicted, assumptions: [note, ...predicted.assumptions] }
+    return { ...unchecked, trace: { ...predicted, assumptions: [note, ...predicted.assumptions] } }
   }
   try {
     const response = await dryRun(api, request, { username: request.user.username, groups: [] }, signal)
     return inconclusivePattern.test(response.message)
       ? markUnconfirmed(response.message)
-      : mergeDryRun(predicted, response).trace
+      : mergeDryRun(predicted, response)
   } catch (error) {
     if (!isAppError(error) || isCanceled(error)) throw error
     return markUnconfirmed(error.body.message)

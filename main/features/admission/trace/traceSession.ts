@@ -1,6 +1,7 @@
 import { LRUCache } from 'lru-cache'
 import { readCurrentUser } from '#main/cluster/api/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
+import type { DirectCall } from '#shared/admission/trace/directCall.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
 import type { Dependency, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
@@ -20,7 +21,7 @@ import type { AdmissionWorker } from './admissionWorker.ts'
 import type { BatchState } from './batchState.ts'
 import { newStateKey } from './keys.ts'
 import { getSingleObject, type ManifestError, type ManifestResult } from './manifest.ts'
-import type { JobResults } from './messages.ts'
+import type { JobResults, TraceJob } from './messages.ts'
 import { type FullManifests, largeTextThreshold } from './outline.ts'
 import { buildTraceRequest, needsStoredObject, type RequestResult, resolveTarget } from './request.ts'
 import { ClusterStateLoader, type LoaderOptions } from './stateLoader.ts'
@@ -46,6 +47,7 @@ export interface TraceSessionOptions
   readonly batch?: BatchState
   /** Playground input to evaluate instead of a trace. */
   readonly playgroundInput?: PlaygroundInput
+  readonly webhookResponses?: TraceJob['webhookResponses']
 }
 
 /** A trace and what it was computed from. */
@@ -57,6 +59,8 @@ export interface TraceResult {
   readonly request: TraceRequest
   readonly info: ResourceInfo
   readonly durationMs: number
+  /** With `webhookResponses`: the next webhook call that the trace needs. */
+  readonly nextCall?: DirectCall | undefined
 }
 
 export interface LoadedObjects {
@@ -213,9 +217,9 @@ export class TraceSession {
     const assumptions = [...result.trace.assumptions, ...this.#getAssumptions(query)]
     const pods = result.trace.pods === undefined ? {} : { pods: { ...result.trace.pods, dependencies: [] } }
     const trace = { ...result.trace, ...pods, assumptions: [...new Set(assumptions)], dependencies: [] }
-    const { durationMs, objectsJson } = result
+    const { durationMs, objectsJson, nextCall } = result
     const textField = objectsJson === undefined ? {} : { objectsJson }
-    this.state.set({ state: 'traced', trace, ...textField, request, info, durationMs })
+    this.state.set({ state: 'traced', trace, ...textField, request, info, durationMs, nextCall })
   }
 
   #load(loader: ClusterStateLoader, dependencies: readonly Dependency[]): void {
@@ -242,7 +246,7 @@ export class TraceSession {
     query: TraceQuery,
   ): Promise<JobResults['trace' | 'evaluate']> {
     const { clock, worker, api, opa, playgroundInput, batch } = this.#options
-    const { isForRenderer = false, isPodOnly = false } = this.#options
+    const { isForRenderer = false, isPodOnly = false, webhookResponses } = this.#options
     const minor = getMinorOrNewest(api.session.state.get().serverVersion)
     const jobInput = { request, texts, minor, now: this.#options.now ?? clock.now() }
     const getUpdates = (generation: number) => [
@@ -254,7 +258,14 @@ export class TraceSession {
     const { assumeWebhooks } = query
     if (playgroundInput !== undefined)
       return worker.run({ ...workerState, job: { type: 'evaluate', ...jobInput, playgroundInput } }, options)
-    const job = { type: 'trace', ...jobInput, isForRenderer, isPodOnly, assumeWebhooks } as const
+    const job = {
+      type: 'trace',
+      ...jobInput,
+      isForRenderer,
+      isPodOnly,
+      assumeWebhooks,
+      webhookResponses,
+    } as const
     const result = await worker.run({ ...workerState, job }, options)
     if (opa === undefined || result.queries.length === 0 || result.missing.length > 0) return result
     // Rerunning with the same timestamp produces the same objects, and therefore the same queries.

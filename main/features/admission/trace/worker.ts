@@ -3,14 +3,16 @@ import { serveJobs } from '#main/platform/workers/serveJobs.ts'
 import { collectPendingQueries } from '#shared/admission/engines/engine.ts'
 import type { RegoQuery } from '#shared/admission/engines/model.ts'
 import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
+import type { DirectCall, DirectCallLookup } from '#shared/admission/trace/directCall.ts'
 import { tracePod, traceWithPods } from '#shared/admission/trace/podTrace.ts'
+import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import { AuditRun } from '../audit/run.ts'
 import { runFindingJob } from '../findings/findingJobs.ts'
 import type { WorkerReply, WorkerRequest } from './admissionWorker.ts'
-import { contextOf } from './keys.ts'
+import { contextOf, directCallKey } from './keys.ts'
 import { type ManifestResult, readManifest } from './manifest.ts'
 import type { DependencyReport, Job, JobResults, TraceJob } from './messages.ts'
 import { outlineManifest, restoreRequest, serializeIfLarge } from './outline.ts'
@@ -87,13 +89,22 @@ function runTrace(job: TraceJob, stateKey: string, isCanceled: () => boolean): J
   const request = restoreRequest(job.request, job.texts, readManifestCached)
   const regoQueries: RegoQuery[] = []
   const engines = { rego: collectPendingQueries(({ key }) => job.regoResults?.get(key), regoQueries) }
-  const options = { policyCache: getPolicyCache(contextOf(stateKey)), isCanceled, engines }
+  const { webhookResponses } = job
+  let nextCall: DirectCall | undefined
+  const lookUpDirectCall: DirectCallLookup = call => {
+    const response = webhookResponses?.get(directCallKey(call))
+    if (response === undefined) nextCall ??= call
+    return response ?? null
+  }
+  const policyCache = getPolicyCache(contextOf(stateKey))
+  const options = { policyCache, isCanceled, engines, ...(webhookResponses && { lookUpDirectCall }) }
   const podTrace =
     job.isPodOnly === true ? tracePod(request.object, request.namespace, cluster, options) : null
-  const trace = podTrace ?? traceWithPods(request, cluster, options)
+  const trace = podTrace ?? (webhookResponses ? traceRequest : traceWithPods)(request, cluster, options)
   const details = {
     durationMs: performance.now() - start,
     queries: regoQueries,
+    nextCall,
     ...getDependencyReport(store, getDependencies()),
   }
   const objectsJson = job.isForRenderer === true ? serializeIfLarge(trace.objects) : undefined

@@ -1,4 +1,5 @@
 import { Button } from '#renderer/components/ui/index.ts'
+import { CallWebhooksButton } from './CallWebhooksButton.tsx'
 import { DryRunConsent } from './DryRunConsent.tsx'
 import type { RequestProps } from './useTraceRequest.ts'
 
@@ -10,6 +11,7 @@ export function DryRunButton(props: RequestProps) {
   if (request.object.type === 'unknown' || request.operation === 'CONNECT' || request.isPatch) return null
   return (
     <>
+      <CallWebhooksButton {...props} />
       <Button
         variant="primary"
         // A disabled button loses the focus, so it stays enabled while the dry run is running.

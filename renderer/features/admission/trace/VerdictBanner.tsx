@@ -3,6 +3,7 @@ import { StatusIcon } from '#renderer/components/ui/index.ts'
 import { formatOriginType, getStepCause } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { formatGaps } from '../gaps.ts'
+import { formatWebhookCalls } from './dryRunSummary.ts'
 import { StepName } from './StepName.tsx'
 import { isPolicyOrWebhook, oneLineReason } from './steps.ts'
 import type { StepUrlOptions } from './stepTarget.ts'
@@ -57,6 +58,9 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
         <p className="note-text">{`Assumes that webhooks ${assumption} the request.`}</p>
       )}
       {result !== null && <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict)}</p>}
+      {result?.webhookCalls?.check === 'same' && (
+        <p className="note-text">{formatWebhookCalls(result.webhookCalls)}</p>
+      )}
       {error !== null && <p>Could not run the dry run: {error.message}</p>}
       {caveats.map(caveat => (
         <p key={caveat} className={styles.cause}>
@@ -91,7 +95,8 @@ function getCaveats({ state, dryRun, trace }: RequestState, sourceTrace: Trace):
   const isPodPredicted =
     dryRun.result !== null &&
     sourceTrace !== trace &&
-    sourceTrace.steps.every(step => step.certainty !== 'observed')
+    sourceTrace.steps.every(step => step.certainty !== 'observed' || step.isDirectCall)
+  const calls = dryRun.result?.webhookCalls
   return [
     gaps.length > 0 && `Could not load: ${gaps.join('; ')}`,
     staleSince !== undefined && `Connection lost. Showing data from ${timeFormat.format(staleSince)}.`,
@@ -99,5 +104,9 @@ function getCaveats({ state, dryRun, trace }: RequestState, sourceTrace: Trace):
     state.error !== null && `${state.error.message} The trace may be outdated.`,
     dryRun.isStale && `The dry run from ${timeFormat.format(dryRun.startedAt)} is outdated. Run it again.`,
     isPodPredicted && 'The result for the Pods is a prediction.',
+    calls !== undefined && calls.check !== 'same' && formatWebhookCalls(calls),
+    ...(calls?.skipped ?? []).map(
+      ({ name, reason }) => `The changes of ${name} are unknown, so later changes are uncertain. ${reason}`,
+    ),
   ].filter(caveat => caveat !== false)
 }

@@ -25,9 +25,11 @@ export interface MutatingStep {
 }
 
 export function getMutatingSteps(steps: readonly TraceStep[]): readonly MutatingStep[] {
-  return steps.flatMap(({ change }, index) =>
-    change === undefined ? [] : [{ index, before: change.before, after: change.after }],
-  )
+  return steps
+    .flatMap(({ change }, index) =>
+      change === undefined ? [] : [{ index, before: change.before, after: change.after }],
+    )
+    .sort((a, b) => a.after - b.after) // The remaining changes of a dry run can belong to an earlier step.
 }
 
 /** The changes that one step made. */

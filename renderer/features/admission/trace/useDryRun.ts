@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 import { useRequestSignal } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { type AppErrorBody, errorBody, isCanceled } from '#shared/errors/index.ts'
-import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
+import type { DryRunCheckResult, TraceQuery, WebhookConsent } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { hasTraceChanged } from './comparison.ts'
 import type { CompletedTrace } from './useTrace.ts'
@@ -23,6 +23,8 @@ export interface DryRunState {
   /** Confirms and sends this one dry run. */
   readonly consent: () => void
   readonly decline: () => void
+  /** Sends the dry run, and calls these mutating webhooks to attribute its changes. */
+  readonly callWebhooks: (webhooks: WebhookConsent[]) => void
 }
 
 interface DryRunAttempt
@@ -39,12 +41,15 @@ export function useDryRun(
   const key = JSON.stringify([context, query])
   const [state, setState] = useState<DryRunAttempt | null>(null)
   const nextSignal = useRequestSignal()
-  const send = (consented: boolean) => {
+  const send = (consented: boolean, webhooks?: WebhookConsent[]) => {
     if (query === null) return
     const attempt = { key, result: null, error: null, startedAt: Date.now(), predicted: currentPrediction }
     setState({ ...attempt, isRunning: true })
     const params = { context, query, ...(consented ? { consented } : {}) }
-    engine.call('admission.dryRun', params, nextSignal()).then(
+    const pending = webhooks
+      ? engine.call('admission.callWebhooks', { context, query, webhooks }, nextSignal())
+      : engine.call('admission.dryRun', params, nextSignal())
+    pending.then(
       result => setState({ ...attempt, result, isRunning: false }),
       (error: unknown) => {
         if (!isCanceled(error)) setState({ ...attempt, error: errorBody(error), isRunning: false })
@@ -71,5 +76,6 @@ export function useDryRun(
     run: () => send(false),
     consent: () => send(true),
     decline: () => setState(null),
+    callWebhooks: webhooks => send(false, webhooks),
   }
 }

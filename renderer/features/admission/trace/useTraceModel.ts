@@ -38,7 +38,8 @@ export function useTraceModel(
     [trace, isKindOnly, kind, kindName, resource],
   )
   const hasPodDenial = verdict?.source !== trace && verdict?.cause?.outcome === 'denied'
-  const isPodTab = trace?.pods !== undefined && (selection.isPodTab ?? hasPodDenial)
+  const hasPodPatches = trace?.pods?.steps.some(step => step.isDirectCall && step.change) ?? false
+  const isPodTab = trace?.pods !== undefined && (selection.isPodTab ?? (hasPodDenial || hasPodPatches))
   const activeTrace = isPodTab ? (trace.pods ?? null) : trace
   const predicted = dryRun.result === null || isPodTab ? null : (dryRun.predicted?.trace.steps ?? null)
   const steps = useMemo(() => compareSteps(activeTrace?.steps ?? [], predicted), [activeTrace, predicted])
