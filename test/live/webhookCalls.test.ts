@@ -1,5 +1,5 @@
 /** Calls to mutating webhooks through a port forward, compared with the audit log of a real API server. */
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
@@ -85,7 +85,12 @@ beforeAll(async () => {
         ? { uid: 'other' }
         : patchResponse(patches[name]?.(at(review, 'request', 'object')) ?? [])
     })
-  cluster = await startCluster({ audit: true, apiServerFlags: backends.apiServerFlags })
+  // Patches are logged only from the level Request.
+  const auditPolicy = join(folder, 'audit.json')
+  const rules = [{ level: 'Request', verbs: ['create'], resources: [{ resources: ['pods'] }] }]
+  await writeFile(auditPolicy, JSON.stringify({ apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules }))
+  const apiServerFlags = [...backends.apiServerFlags, `--audit-policy-file=${auditPolicy}`]
+  cluster = await startCluster({ audit: true, apiServerFlags })
   const api = new Api(cluster)
   const rbac = 'rbac.authorization.k8s.io'
   for (const item of [
