@@ -1,4 +1,4 @@
-import { useCallback, useMemo } from 'react'
+import { useCallback, useEffect, useMemo } from 'react'
 import { Banner, Button, SplitPane } from '#renderer/components/ui/index.ts'
 import { formatPath } from '#shared/kube/index.ts'
 import type { FieldMark } from './fields.ts'
@@ -31,6 +31,10 @@ export function TraceResult({ context, request, resetKey, text, onTextChange }: 
   const { verdict, activeTrace, selectedIndex, selectStep, manifestMarks } = model
   const editor = useManifestEditor(request, text, onTextChange)
   const { setEditing } = editor
+  const webhookCalls = dryRun.result?.webhookCalls
+  useEffect(() => {
+    if (webhookCalls !== undefined) setEditing(false)
+  }, [webhookCalls, setEditing])
   const namespace = state.lastTrace?.request.namespace ?? ''
   const links = useMemo(() => ({ context, discovery, namespace }), [context, discovery, namespace])
   const onSelect = useCallback(
