@@ -206,6 +206,9 @@ export async function startKyverno(cluster: Cluster, flags: readonly string[] = 
       '--reportsServiceAccountName=system:serviceaccount:kyverno:kyverno-reports-controller',
       '--controllerRuntimeMetricsAddress=0',
       '--disableMetrics',
+      // Kyverno listens on this port even without metrics.
+      '--metricsHost=127.0.0.1',
+      `--metricsPort=${await freePort()}`,
       '--admissionReports=false',
       '--registryCredentialHelpers=',
       ...featureFlags,
