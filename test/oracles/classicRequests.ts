@@ -18,7 +18,11 @@ const storedConfigMaps = ['normal', 'debug'].flatMap(mode =>
 )
 
 export const classicObjects: readonly KubeObject[] = [
-  ...[...podNamespaces, 'updates', 'context'].map(name => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
+  ...[...podNamespaces, 'updates', 'context'].map(name => ({
+    apiVersion: 'v1',
+    kind: 'Namespace',
+    metadata: { name },
+  })),
   createConfigMap('loops', 'settings', { registries: '["registry.example.com", "ghcr.io"]' }),
   ...storedConfigMaps,
 ]
@@ -36,18 +40,43 @@ function randomContainer(name: string, { pick, maybe }: Random): object {
     runAsUser: maybe(0, 500, 1000),
     runAsNonRoot: maybe(true, true, false),
     seccompProfile: maybe({ type: 'RuntimeDefault' }, { type: 'Unconfined' }),
-    capabilities: maybe({ drop: ['ALL'] }, { add: ['NET_ADMIN'] }, { add: ['SYS_TIME', 'CHOWN'], drop: ['KILL'] }),
+    capabilities: maybe(
+      { drop: ['ALL'] },
+      { add: ['NET_ADMIN'] },
+      { add: ['SYS_TIME', 'CHOWN'], drop: ['KILL'] },
+    ),
     seLinuxOptions: maybe(undefined, { type: 'spc_t', role: 'admin' }),
     ...pick<object>({}, {}, { allowPrivilegeEscalation: false }, { privileged: true }),
   }
-  const restricted = { allowPrivilegeEscalation: false, runAsNonRoot: true, capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' } }
+  const restricted = {
+    allowPrivilegeEscalation: false,
+    runAsNonRoot: true,
+    capabilities: { drop: ['ALL'] },
+    seccompProfile: { type: 'RuntimeDefault' },
+  }
   return {
     name,
-    image: pick('nginx', 'nginx:1.27', 'nginx:1.27', 'registry.example.com/app:1.2', `ghcr.io/team/app${digest}`, 'localhost:5000/app:latest'),
+    image: pick(
+      'nginx',
+      'nginx:1.27',
+      'nginx:1.27',
+      'registry.example.com/app:1.2',
+      `ghcr.io/team/app${digest}`,
+      'localhost:5000/app:latest',
+    ),
     args: maybe(['--fast'], ['--fast', 'now']),
     workingDir: maybe('/srv', '/tmp'),
-    ports: name === 'setup' ? undefined : maybe([{ containerPort: port + name.length - 3 }], [{ containerPort: port + name.length - 3, hostPort: port + name.length - 3 }]),
-    resources: maybe({ limits: { memory: pick('512Mi', '1536Mi') } }, { requests: { memory: '256Mi' }, limits: { memory: '512Mi' } }),
+    ports:
+      name === 'setup'
+        ? undefined
+        : maybe(
+            [{ containerPort: port + name.length - 3 }],
+            [{ containerPort: port + name.length - 3, hostPort: port + name.length - 3 }],
+          ),
+    resources: maybe(
+      { limits: { memory: pick('512Mi', '1536Mi') } },
+      { requests: { memory: '256Mi' }, limits: { memory: '512Mi' } },
+    ),
     securityContext: pick(undefined, securityContext, restricted),
   }
 }
@@ -60,8 +89,16 @@ function randomWorkload(metadata: KubeObject['metadata'], random: Random): KubeO
     automountServiceAccountToken: false,
     hostNetwork: maybe(undefined, true),
     terminationGracePeriodSeconds: maybe(10, 90),
-    securityContext: maybe<object>({ runAsNonRoot: true }, { runAsUser: 0 }, { seccompProfile: { type: 'RuntimeDefault' } }, { sysctls: [{ name: 'net.ipv4.tcp_rmem', value: '1' }] }),
-    volumes: maybe<object>([{ name: 'data', emptyDir: {} }], [{ name: 'data', hostPath: { path: pick('/var/log', '/etc') } }]),
+    securityContext: maybe<object>(
+      { runAsNonRoot: true },
+      { runAsUser: 0 },
+      { seccompProfile: { type: 'RuntimeDefault' } },
+      { sysctls: [{ name: 'net.ipv4.tcp_rmem', value: '1' }] },
+    ),
+    volumes: maybe<object>(
+      [{ name: 'data', emptyDir: {} }],
+      [{ name: 'data', hostPath: { path: pick('/var/log', '/etc') } }],
+    ),
     initContainers: maybe([randomContainer('setup', random)]),
     containers: pick(['app'], ['app'], ['app', 'proxy'], ['main']).map(name => randomContainer(name, random)),
   }
@@ -71,7 +108,12 @@ function randomWorkload(metadata: KubeObject['metadata'], random: Random): KubeO
   const workload = pick<object>(
     pod,
     pod,
-    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { selector: { matchLabels: { app: 'web' } }, template } },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      metadata,
+      spec: { selector: { matchLabels: { app: 'web' } }, template },
+    },
     { apiVersion: 'batch/v1', kind: 'CronJob', metadata, spec: { schedule: '0 3 * * *', jobTemplate: job } },
   )
   return JSON.parse(JSON.stringify(workload))
@@ -83,7 +125,10 @@ export function classicRequests(seed: number): readonly OracleRequest[] {
   const maybe: Random['maybe'] = (...values) => (next() < 1 / 3 ? pick(...values) : undefined)
   return Array.from({ length: requestCount }, (_, index): OracleRequest => {
     const username = pick('ada', 'ada', 'bob', 'system:serviceaccount:ci:deployer')
-    const user = { username, groups: ['system:masters', ...(maybe(['operators']) ?? []), 'system:authenticated'] }
+    const user = {
+      username,
+      groups: ['system:masters', ...(maybe(['operators']) ?? []), 'system:authenticated'],
+    }
     const name = `object-${index}`
     if (next() < 0.7) {
       const object = randomWorkload({ name, namespace: pick(...podNamespaces) }, { pick, maybe })
@@ -97,9 +142,16 @@ export function classicRequests(seed: number): readonly OracleRequest[] {
     const stored = pick(...storedConfigMaps)
     return pick<OracleRequest>(
       { operation: 'CREATE', user, object: createConfigMap('context', name, data) },
-      { operation: 'CREATE', user, object: createConfigMap(pick('context', 'edges', 'patterns', 'updates'), name, data) },
+      {
+        operation: 'CREATE',
+        user,
+        object: createConfigMap(pick('context', 'edges', 'patterns', 'updates'), name, data),
+      },
       { operation: 'UPDATE', user, object: { ...stored, data }, oldObject: stored },
-      pick<OracleRequest>({ operation: 'DELETE', user, object: stored }, { operation: 'UPDATE', user, object: { ...stored, data }, oldObject: stored }),
+      pick<OracleRequest>(
+        { operation: 'DELETE', user, object: stored },
+        { operation: 'UPDATE', user, object: { ...stored, data }, oldObject: stored },
+      ),
     )
   })
 }

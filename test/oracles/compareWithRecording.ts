@@ -27,7 +27,8 @@ async function predict(
   opa: Opa,
 ): Promise<readonly Trace[]> {
   const builtIns = { resources: getBuiltInResources(), schema: getBuiltInSchema }
-  const cluster = createTestCluster({ builtIns, now: 0, load: () => [] }, objects, [])
+  const configMaps = scenario.storedObjects.filter(({ kind }) => kind === 'ConfigMap')
+  const cluster = createTestCluster({ builtIns, now: 0, load: () => [] }, [...objects, ...configMaps], [])
   const requests = scenario.getRequests(seed).map(({ object, subresource, ...parts }) => {
     const request = createTestRequest(cluster, object, parts)
     if (subresource !== undefined) {
@@ -51,9 +52,14 @@ async function predict(
 
 const nameOf = ({ origin }: TraceStep): string => origin?.constraint?.name ?? origin?.name ?? ''
 
-/** Ignores the order of messages and the wrapping and quoting of Kyverno's YAML. */
+/** Ignores the order of messages and Pod Security controls, and the wrapping and quoting of Kyverno's YAML. */
 const normalizeMessage = (text: string): string =>
-  text.replaceAll(/['"]/g, '').split(/;?\s+/).sort().join(' ')
+  text
+    .replaceAll(/['"]/g, '')
+    .split(/;?\s+|(?<=\]\))/)
+    .filter(Boolean)
+    .sort()
+    .join(' ')
 
 function verdictDifferences(trace: Trace, response: OracleResponse): readonly string[] {
   const { code, message = '', labels = {} } = response

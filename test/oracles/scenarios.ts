@@ -1,6 +1,7 @@
 /** Each scenario has its policies in `fixtures/NAME.yaml` and its recording in `test/cases/engines/NAME.json`. */
 import type { EngineId } from '#shared/admission/engines/model.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
+import { classicObjects, classicRequests } from './classicRequests.ts'
 import { type OracleRequest, seededRequests, storedObjects } from './requests.ts'
 import { storedWorkloads, subresourceRequests } from './subresourceRequests.ts'
 
@@ -17,6 +18,7 @@ const seeded = { storedObjects, getRequests: seededRequests }
 
 export const scenarios = {
   kyverno: { ...seeded, engine: 'kyverno', generatesBinding: true },
+  'kyverno-classic': { engine: 'kyverno', storedObjects: classicObjects, getRequests: classicRequests },
   'kyverno-exceptions': { ...seeded, engine: 'kyverno' },
   'kyverno-subresources': {
     engine: 'kyverno',
