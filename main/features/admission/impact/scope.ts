@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Sources } from '#main/cluster/live/index.ts'
 import { getEngineResources } from '#shared/admission/engines/engine.ts'
+import { mayReadConfigMap } from '#shared/admission/engines/kyverno/context.ts'
 import {
   at,
   getListError,
@@ -33,6 +34,8 @@ export interface ImpactScope {
 }
 
 const { group } = admissionKindQuery('')
+/** The kinds whose rules can read ConfigMaps. */
+const kyvernoKinds = ['ClusterPolicy', 'Policy']
 
 const hasKind =
   (kinds: readonly string[]) =>
@@ -94,13 +97,24 @@ export function computeImpactScope(changes: readonly ObjectChange[], sources: So
     parameterized.some(policy => hasParamKind(policy, change)),
   )
   const bindings = parameterCandidates.length > 0 ? bindingKinds.map(read) : []
-  if ([...policies, ...bindings, ...webhooks].some(({ state }) => state === 'loading')) return null
-  const parameterChanges = parameterCandidates
-    .map(change => ({
+  const configMaps = changes.filter(change => (change.after ?? change.before)?.kind === 'ConfigMap')
+  const kyverno = (configMaps.length > 0 ? kyvernoKinds : []).map(kind =>
+    sources.readKind('kyverno.io', kind),
+  )
+  if ([...policies, ...bindings, ...webhooks, ...kyverno].some(({ state }) => state === 'loading'))
+    return null
+  const parameterChanges = [
+    ...parameterCandidates.map(change => ({
       change,
       usedBy: parameterized.filter(policy => usesParameter(policy, change, bindings)),
-    }))
-    .filter(({ usedBy }) => usedBy.length > 0)
+    })),
+    ...configMaps.map(change => ({
+      change,
+      usedBy: kyverno
+        .flatMap(itemsOf)
+        .filter(policy => beforeAndAfter(change).some(item => mayReadConfigMap(policy, item))),
+    })),
+  ].filter(({ usedBy }) => usedBy.length > 0)
   const directChanges = [...Object.values(changed).flat(), ...parameterChanges.map(({ change }) => change)]
   const policyNames = [
     ...namesOf([
@@ -118,7 +132,7 @@ export function computeImpactScope(changes: readonly ObjectChange[], sources: So
       .flatMap(configuration => listOf(configuration.webhooks))
       .flatMap(webhook => listAt(webhook, 'rules')),
   ]
-  const [listError] = policies.flatMap(list => getListError(list) ?? [])
+  const [listError] = [...policies, ...kyverno].flatMap(list => getListError(list) ?? [])
   return {
     changes: [...new Set([...directChanges, ...namespaceChanges])],
     policies: namespaceChanges.length > 0 ? null : policyNames,

@@ -9,11 +9,17 @@ export function findContextConfigMaps(policy: KubeObject): readonly ObjectRef[] 
     .map(entry => at(entry, 'configMap'))
     .map(item => ({
       resource,
-      namespace: textAt(item, 'namespace') || 'default',
+      namespace: textAt(item, 'namespace') || textAt(policy, 'metadata', 'namespace') || 'default',
       name: textAt(item, 'name'),
     }))
     .filter(({ name }) => name !== '')
 }
+
+/** Whether a rule of the policy may read the ConfigMap. A name with a variable can be any name. */
+export const mayReadConfigMap = (policy: KubeObject, { metadata }: KubeObject): boolean =>
+  findContextConfigMaps(policy).some(ref =>
+    (['namespace', 'name'] as const).every(key => ref[key].includes('{{') || ref[key] === metadata[key]),
+  )
 
 function listContextEntries(rule: unknown): readonly unknown[] {
   const loops = [rule, ...Object.values(fieldsOf(rule))].flatMap(item => listAt(item, 'foreach'))

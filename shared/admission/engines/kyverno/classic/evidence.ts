@@ -32,47 +32,27 @@ function locate(value: unknown, path: ObjectPath = [], locations: Locations = ne
 
 function explainCondition(result: ConditionResult, scope: Scope, locations: Locations): Explanation {
   const { field, condition, isTrue, reads } = result
-  const [key = '', value = ''] = [condition.key, condition.value].map(item =>
-    typeof item === 'string' ? item : formatValue(item),
-  )
-  const source = `${key} ${condition.operator} ${value}`
-  const operands = [
-    { start: 0, end: key.length, template: condition.key, actual: result.key },
-    {
-      start: source.length - value.length,
-      end: source.length,
-      template: condition.value,
-      actual: result.value,
-    },
-  ]
-    .filter(({ template }) => isTemplate(template))
-    .map(({ start, end, template, actual }) => ({
-      start,
-      end,
-      value: scope.mask(formatValue(actual), template),
-    }))
-  const paths = reads.flatMap(([parent, name]) => {
+  const print = (item: unknown): string => (typeof item === 'string' ? item : formatValue(item))
+  const source = `${print(condition.key)} ${condition.operator} ${print(condition.value)}`
+  const operands = (['key', 'value'] as const)
+    .filter(side => isTemplate(condition[side]))
+    .map(side => {
+      const { length } = print(condition[side])
+      const start = side === 'key' ? 0 : source.length - length
+      return { start, end: start + length, value: scope.mask(formatValue(result[side]), condition[side]) }
+    })
+  const read = reads.flatMap(([parent, name]) => {
     const path = locations.get(parent)
     return path === undefined || scope.isSensitive(condition) ? [] : [[...path, name]]
   })
-  const parents = new Set(paths.flatMap(path => path.map((_, length) => formatPath(path.slice(0, length)))))
-  const leaves = new Map(paths.map(path => [formatPath(path), path]))
-  return {
-    field,
-    source,
-    isTrue,
-    operands,
-    paths: [...leaves].flatMap(([text, path]) => (parents.has(text) ? [] : [path])),
-  }
+  const leaves = new Map(read.map(path => [formatPath(path), path]))
+  for (const path of read) for (const length of path.keys()) leaves.delete(formatPath(path.slice(0, length)))
+  return { field, source, isTrue, operands, paths: [...leaves.values()] }
 }
 
-function explainMismatches(
-  { mismatches = [], subject }: Validation,
-  scope: Scope,
-  locations: Locations,
-): readonly Explanation[] {
-  const base = locations.get(subject)
-  return mismatches.map(({ field, type, path: relativePath, expected, actual }) => {
+function explainMismatches(validation: Validation, scope: Scope, locations: Locations): Explanation[] {
+  const base = locations.get(validation.subject)
+  return (validation.mismatches ?? []).map(({ field, type, path: relativePath, expected, actual }) => {
     const path = [...(base ?? ['element']), ...relativePath]
     const name = formatPath(path)
     const requirement = type === 'negation' ? 'is not set' : `matches ${formatValue(expected)}`
@@ -85,12 +65,8 @@ function explainMismatches(
 export function toOutcome(validation: Validation, scope: Scope): CheckOutcome {
   const { outcome, field, message, conditions = [], paths } = validation
   const isFailure = outcome === 'fail' || outcome === 'error'
-  const result = {
-    outcome,
-    field,
-    reason: message || 'The rule fails without a message.',
-    ...(isFailure && { messages: [message] }),
-  }
+  const reason = message || 'The rule fails without a message.'
+  const result = { outcome, field, reason, ...(isFailure && { messages: [message] }) }
   if (scope.context.omitValues) return result
   if (paths !== undefined) return { ...result, evidence: [{ field, operands: [], paths }] }
   const locations = locate(at(scope.variables, 'request', 'object'))
@@ -98,17 +74,18 @@ export function toOutcome(validation: Validation, scope: Scope): CheckOutcome {
     ...conditions.map(condition => explainCondition(condition, scope, locations)),
     ...explainMismatches(validation, scope, locations),
   ]
-  const expressions = explanations.map(
-    ({ field, source, isTrue, operands }): ExpressionTrace => ({
+  const expressions = explanations.map(({ field, source, isTrue, operands }): ExpressionTrace => {
+    const explanation = [
+      source,
+      ...operands.map(item => `${source.slice(item.start, item.end)} = ${item.value}`),
+    ]
+    return {
       field,
       source,
       result: { type: 'value', text: String(isTrue) },
-      explanation: operands.reduceRight(
-        (text, { end, value }) => `${text.slice(0, end)} (${value})${text.slice(end)}`,
-        source,
-      ),
-    }),
-  )
+      explanation: explanation.join('\n'),
+    }
+  })
   const evidence = explanations.map(({ field, operands, paths }) => ({ field, operands, paths }))
   return { ...result, expressions, ...(isFailure && { evidence }) }
 }

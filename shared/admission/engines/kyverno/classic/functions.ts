@@ -57,13 +57,14 @@ function replace(this: FunctionHost, text: string, old: string, replacement: str
 }
 
 /** Like Go's `ReplaceAll`, which skips an empty match directly after another match. */
-function replaceMatches(budget: Budget, [pattern, text, template]: string[], isLiteral: boolean): string {
+function replaceMatches(this: FunctionHost, pattern: string, text: unknown, template: unknown): string {
+  const { budget } = this
   const [source, replacement] = [String(text), String(template)]
-  const matcher = toRegex(String(pattern), source, budget).matcher(source)
+  const matcher = toRegex(pattern, source, budget).matcher(source)
   const expand = (_: string, braced?: string, bare?: string): string => {
     const name = braced ?? bare
     if (name === undefined) return '$'
-    if (!/^\d+$/.test(name)) return /\(\?P?</.test(String(pattern)) ? reject() : ''
+    if (!/^\d+$/.test(name)) return /\(\?P?</.test(pattern) ? reject() : ''
     const group = Number(name) > matcher.groupCount() ? '' : (matcher.group(Number(name)) ?? '')
     budget.spendText(group.length)
     return group
@@ -74,16 +75,10 @@ function replaceMatches(budget: Budget, [pattern, text, template]: string[], isL
     // Each search can read the rest of the text.
     budget.spendText(replacement.length + source.length)
     result += source.slice(Math.max(end, 0), matcher.start())
-    result += isLiteral ? replacement : replacement.replace(/\$(?:\{(\w+)\}|(\w+)|\$)/g, expand)
+    result += replacement.replace(/\$(?:\{(\w+)\}|(\w+)|\$)/g, expand)
     end = matcher.end()
   }
   return result + source.slice(Math.max(end, 0))
-}
-
-function trim(text: string, cutset: string): string {
-  const [characters, cut] = [[...text], new Set(cutset)]
-  const isKept = (character: string): boolean => !cut.has(character)
-  return characters.slice(characters.findIndex(isKept), characters.findLastIndex(isKept) + 1).join('')
 }
 
 /** Supports the comparisons of a range, but not wildcards such as `1.x`. */
@@ -103,17 +98,48 @@ const parseTime = (text: string): number => (isDateTime(text) ? Date.parse(text)
 const formatElapsed = (from: number, to: number): string =>
   formatGoDuration(parseDuration(`${to - from}ms`) ?? reject())
 
-const formatNow: Definition = [
-  '',
-  function () {
-    return `${new Date(this.now).toISOString().slice(0, 19)}Z`
-  },
-]
+function formatNow(this: FunctionHost): string {
+  return `${new Date(this.now).toISOString().slice(0, 19)}Z`
+}
 
-const arithmetic = (name: string): Definition => [
-  'any any',
-  (a: unknown, b: unknown) => calculate(name, a, b),
-]
+function timeSince(this: FunctionHost, layout: string, from: string, to: string): string {
+  return layout === '' ? formatElapsed(parseTime(from), to === '' ? this.now : parseTime(to)) : reject()
+}
+
+function join(this: FunctionHost, separator: string, items: string[]): string {
+  this.budget.spendText(separator.length * items.length)
+  return items.join(separator)
+}
+
+function matchesRegex(this: FunctionHost, pattern: string, text: string | number): boolean {
+  return toRegex(pattern, String(text), this.budget).matcher(String(text)).find()
+}
+
+function decodeBase64(text: string): string {
+  if (getBase64Error(text) !== null) reject()
+  return decodeUtf8(Uint8Array.from(atob(text), byte => byte.charCodeAt(0))) ?? reject()
+}
+
+function listItems(input: Fields, key: string, value: string): readonly Fields[] {
+  const entries = Array.isArray(input)
+    ? [...input.entries()]
+    : Object.entries(input).sort(([a], [b]) => compareUtf8(a, b))
+  return entries.map(([name, item]) => ({ [key]: name, [value]: item }))
+}
+
+const contains = (subject: string | unknown[], item: unknown): boolean =>
+  Array.isArray(subject) ? subject.includes(item) : typeof item === 'string' && subject.includes(item)
+
+const matchesLabels = (selector: Fields, labels: Fields): boolean =>
+  Object.entries(selector).every(([key, value]) => isIdentical(value, ownValue(labels, key)))
+
+const lookUp = (input: Fields, key: string | number): unknown =>
+  Array.isArray(input) === Number.isInteger(key) ? (ownValue(input, String(key)) ?? null) : reject()
+
+const toNumber = (value: unknown): number | null =>
+  typeof value === 'bigint' ? reject() : typeof value === 'number' ? value : toFloat(value)
+
+const arithmetic = (name: string): Definition => ['any any', calculate.bind(null, name)]
 const compareItems = (a: string | number, b: string | number): number =>
   typeof a === 'string' ? compareUtf8(a, String(b)) : a - Number(b)
 
@@ -136,26 +162,12 @@ const definitions: Readonly<Record<string, Definition>> = {
   to_array: ['any'],
   type: ['any'],
   values: ['object'],
-  contains: [
-    'array|string any',
-    (subject: string | unknown[], item: unknown) =>
-      Array.isArray(subject) ? subject.includes(item) : typeof item === 'string' && subject.includes(item),
-  ],
-  join: [
-    'string array[string]',
-    function (separator: string, items: string[]) {
-      this.budget.spendText(separator.length * items.length)
-      return items.join(separator)
-    },
-  ],
+  contains: ['array|string any', contains],
+  join: ['string array[string]', join],
   max: ['array[number]|array[string]', (items: string[]) => items.toSorted(compareItems).at(-1) ?? null],
   min: ['array[number]|array[string]', (items: string[]) => items.toSorted(compareItems)[0] ?? null],
   sort: ['array[string]|array[number]', (items: string[]) => items.toSorted(compareItems)],
-  to_number: [
-    'any',
-    (value: unknown) =>
-      typeof value === 'bigint' ? reject() : typeof value === 'number' ? value : toFloat(value),
-  ],
+  to_number: ['any', toNumber],
   to_string: ['any', (value: unknown) => (typeof value === 'string' ? value : toGoJson(value))],
 
   add: arithmetic('add'),
@@ -164,87 +176,24 @@ const definitions: Readonly<Record<string, Definition>> = {
   divide: arithmetic('divide'),
   modulo: arithmetic('modulo'),
   sum: ['array', (items: unknown[]) => items.reduce((total, item) => calculate('add', total, item))],
-  base64_decode: [
-    'string',
-    (text: string) =>
-      getBase64Error(text) === null
-        ? (decodeUtf8(Uint8Array.from(atob(text), byte => byte.charCodeAt(0))) ?? reject())
-        : reject(),
-  ],
-  equal_fold: ['string string', (a: string, b: string) => a.toLowerCase() === b.toLowerCase()],
-  items: [
-    'object|array string string',
-    (input: Fields, key: string, value: string) =>
-      (Array.isArray(input)
-        ? [...input.entries()]
-        : Object.entries(input).sort(([a], [b]) => compareUtf8(a, b))
-      ).map(([name, item]) => ({ [key]: name, [value]: item })),
-  ],
-  label_match: [
-    'object object',
-    (selector: Fields, labels: Fields) =>
-      Object.entries(selector).every(([key, value]) => isIdentical(value, ownValue(labels, key))),
-  ],
-  lookup: [
-    'object|array string|number',
-    (input: Fields, key: string | number) =>
-      Array.isArray(input) === Number.isInteger(key) ? (ownValue(input, String(key)) ?? null) : reject(),
-  ],
+  base64_decode: ['string', decodeBase64],
+  items: ['object|array string string', listItems],
+  label_match: ['object object', matchesLabels],
+  lookup: ['object|array string|number', lookUp],
   parse_json: ['string', (text: string) => JSON.parse(text)],
-  pattern_match: [
-    'string string|number',
-    function (pattern: string, text: string | number) {
-      return this.budget.matches(pattern, String(text))
-    },
-  ],
-  regex_match: [
-    'string string|number',
-    function (pattern: string, text: string | number) {
-      return toRegex(pattern, String(text), this.budget).matcher(String(text)).find()
-    },
-  ],
-  regex_replace_all: [
-    'string string|number string|number',
-    function (...args: string[]) {
-      return replaceMatches(this.budget, args, false)
-    },
-  ],
-  regex_replace_all_literal: [
-    'string string|number string|number',
-    function (...args: string[]) {
-      return replaceMatches(this.budget, args, true)
-    },
-  ],
+  regex_match: ['string string|number', matchesRegex],
+  regex_replace_all: ['string string|number string|number', replaceMatches],
   replace: ['string string string number', replace],
   replace_all: ['string string string', replace],
   semver_compare: ['string string', matchesSemver],
-  split: [
-    'string string',
-    (text: string, separator: string) => (separator === '' ? [...text] : text.split(separator)),
-  ],
+  split: ['string string', (text: string, mark: string) => (mark === '' ? [...text] : text.split(mark))],
   time_after: ['string string', (a: string, b: string) => parseTime(a) > parseTime(b)],
   time_before: ['string string', (a: string, b: string) => parseTime(a) < parseTime(b)],
   time_diff: ['string string', (a: string, b: string) => formatElapsed(parseTime(a), parseTime(b))],
-  time_now: formatNow,
-  time_now_utc: formatNow,
-  time_since: [
-    'string string string',
-    function (layout: string, from: string, to: string) {
-      return layout === '' ? formatElapsed(parseTime(from), to === '' ? this.now : parseTime(to)) : reject()
-    },
-  ],
-  to_boolean: ['string', (text: string) => (/^(true|false)$/i.test(text) ? /^t/i.test(text) : reject())],
+  time_now_utc: ['', formatNow],
+  time_since: ['string string string', timeSince],
   to_lower: ['string', (text: string) => text.toLowerCase()],
   to_upper: ['string', (text: string) => text.toUpperCase()],
-  trim: ['string string', trim],
-  trim_prefix: [
-    'string string',
-    (text: string, prefix: string) => text.slice(text.startsWith(prefix) ? prefix.length : 0),
-  ],
-  truncate: [
-    'string number',
-    (text: string, length: number) => [...text].slice(0, Math.max(length, 0)).join(''),
-  ],
 }
 
 export function callFunction(

@@ -1,6 +1,7 @@
 /** The `images` variable. Source: kyverno, pkg/utils/api/image.go and pkg/utils/image/infos.go. */
 import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
 import { type Fields, guessResourceName, listAt, textAt } from '#shared/kube/index.ts'
+import type { EngineContext, Installation } from '../../model.ts'
 import { Undetermined } from './budget.ts'
 
 export const containerLists = ['initContainers', 'containers', 'ephemeralContainers'] as const
@@ -13,9 +14,10 @@ const referencePattern =
 export const getTemplatePath = (object: unknown): readonly string[] | undefined =>
   podTemplatePath(guessResourceName(textAt(object, 'kind')))
 
-/** @param settings the data of Kyverno's ConfigMap */
-function parseImage(image: string, settings: Fields): Fields {
+function parseImage(image: string, installation: Installation): Fields {
   const hasRegistry = /^(localhost|[^/]*[.:A-Z][^/]*)\//.test(image.slice(0, maxImageLength))
+  const settings = hasRegistry ? {} : installation.settings?.()
+  if (!settings) throw new Undetermined('The rule depends on Kyverno’s default registry, which is unknown.')
   const fullName = hasRegistry ? image : `${textAt(settings, 'defaultRegistry') || 'docker.io'}/${image}`
   const parts = image.length > maxImageLength ? null : referencePattern.exec(fullName)
   if (parts === null) throw new Undetermined('The rule reads images, and an image reference is invalid.')
@@ -35,7 +37,7 @@ function parseImage(image: string, settings: Fields): Fields {
 }
 
 /** Returns the images by container list and container name, or undefined if there are none. */
-export function findImages(object: unknown, getSettings: () => Fields): Fields | undefined {
+export function findImages({ request: { object }, installation }: EngineContext): Fields | undefined {
   const templatePath = getTemplatePath(object)
   if (templatePath === undefined) return undefined
   const lists = containerLists.flatMap(list => {
@@ -44,7 +46,7 @@ export function findImages(object: unknown, getSettings: () => Fields): Fields |
       const image = textAt(container, 'image')
       if (image.trim() === '') return []
       const jsonPointer = `/${path.join('/')}/${index}/image`
-      return [[textAt(container, 'name'), { ...parseImage(image, getSettings()), jsonPointer }]]
+      return [[textAt(container, 'name'), { ...parseImage(image, installation), jsonPointer }]]
     })
     return images.length === 0 ? [] : [[list, Object.fromEntries(images)]]
   })

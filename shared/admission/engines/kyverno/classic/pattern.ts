@@ -2,7 +2,7 @@
 import { formatGoType, formatGoValue } from '#shared/apiserver/go/index.ts'
 import type { ObjectPath } from '#shared/apiserver/request/types.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { at, type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
+import { at, type Fields, isMapping, isSet, ownValue } from '#shared/kube/index.ts'
 import { type Budget, Undetermined } from './budget.ts'
 import { matchesValue } from './patternValue.ts'
 
@@ -16,17 +16,32 @@ export interface PatternMismatch {
   /** The part of the pattern that does not match, and the value at `path`. */
   readonly expected: unknown
   readonly actual: unknown
-  /** Kyverno's message, which it shows only for an `error`. */
-  describe(): string
+  /** The field must match `*`, but is not set. */
+  readonly isMissing?: boolean
 }
 
 export const isSkipped = ({ type }: PatternMismatch): boolean => type === 'condition' || type === 'skip'
 
 const formatPath = (path: ObjectPath): string => `/${path.map(key => `${key}/`).join('')}`
 
-/** The path in Kyverno's messages. For a missing field that must match `*`, it is the parent's path. */
-export const formatFailedPath = ({ type, path, expected, actual }: PatternMismatch): string =>
-  formatPath(type === 'fail' && expected === '*' && actual === undefined ? path.slice(0, -1) : path)
+/** The path in Kyverno's messages. */
+export const formatFailedPath = ({ path, isMissing }: PatternMismatch): string =>
+  formatPath(isMissing ? path.slice(0, -1) : path)
+
+/** Kyverno's message for a mismatch, which it shows instead of the path in an `error`. */
+export function describeMismatch(mismatch: PatternMismatch): string {
+  const { type, expected, actual, isMissing } = mismatch
+  const path = formatFailedPath(mismatch)
+  if (type === 'negation') return `negation anchor matched in resource: ${path} is not allowed`
+  if (isMissing) return `${path}/${mismatch.path.at(-1)} not found`
+  if (isMapping(expected))
+    return `pattern and resource have different structures. Path: ${path}. Expected map[string]interface {}, found ${formatGoType(actual)}`
+  if (!Array.isArray(expected))
+    return `resource value '${formatGoValue(actual)}' does not match '${formatGoValue(expected)}' at path ${path}`
+  if (!Array.isArray(actual))
+    return `validation rule failed at path ${path}, resource does not satisfy the expected overlay pattern`
+  return expected.length === 0 ? 'pattern Array empty' : `existence anchor validation failed at path ${path}`
+}
 
 /** `anchor` is null for a plain key, and empty for a conditional anchor. */
 export function parseAnchor(text: string): { readonly anchor: string | null; readonly key: string } {
@@ -82,39 +97,16 @@ class PatternMatcher {
 
   #match(actual: unknown, expected: unknown, path: ObjectPath): Result {
     this.#budget.spend(1, path.length)
-    const fail = (format: (at: string) => string, type: 'fail' | 'error' = 'fail'): Result => ({
-      ...{ type, path, expected, actual },
-      describe: () => format(formatPath(path)),
-    })
-    if (isMapping(expected))
-      return isMapping(actual)
-        ? this.#matchMapping(actual, expected, path)
-        : fail(
-            at =>
-              `pattern and resource have different structures. Path: ${at}. Expected map[string]interface {}, found ${formatGoType(actual)}`,
-          )
+    if (isMapping(expected) && isMapping(actual)) return this.#matchMapping(actual, expected, path)
+    const mismatch = { type: 'fail', path, expected, actual } as const
+    if (isMapping(expected)) return mismatch
     if (!Array.isArray(expected))
-      return (Array.isArray(actual) ? actual : [actual]).every(item => this.#matchLeaf(item, expected))
-        ? null
-        : fail(
-            at =>
-              `resource value '${formatGoValue(actual)}' does not match '${formatGoValue(expected)}' at path ${at}`,
-          )
-    if (!Array.isArray(actual))
-      return fail(
-        at => `validation rule failed at path ${at}, resource does not satisfy the expected overlay pattern`,
-      )
+      return [actual].flat().every(item => this.#matchLeaf(item, expected)) ? null : mismatch
     const [first] = expected
-    if (first === undefined) return fail(() => 'pattern Array empty')
-    if (isMapping(first)) return this.#matchItems(actual, () => first, path)
-    if (!Array.isArray(first)) return this.#match(actual, first, path)
-    if (actual.length >= expected.length)
-      return this.#matchItems(actual.slice(0, expected.length), index => expected[index], path)
-    return fail(
-      () =>
-        `validate Array failed, array length mismatch, resource Array len is ${actual.length} and pattern Array len is ${expected.length}`,
-      'error',
-    )
+    if (!Array.isArray(actual) || first === undefined) return mismatch
+    if (Array.isArray(first))
+      throw new Undetermined('Gatehouse does not evaluate a pattern for a list of lists.')
+    return isMapping(first) ? this.#matchItems(actual, first, path) : this.#match(actual, first, path)
   }
 
   #matchLeaf(value: unknown, pattern: unknown): boolean {
@@ -122,11 +114,11 @@ class PatternMatcher {
     return matchesValue(isInt64 ? BigInt(value as number) : value, pattern, this.#budget)
   }
 
-  #matchItems(items: readonly unknown[], getPattern: (index: number) => unknown, path: ObjectPath): Result {
+  #matchItems(items: readonly unknown[], pattern: Fields, path: ObjectPath): Result {
     let skipped: Result = null
     let isApplied = false
     for (const [index, item] of items.entries()) {
-      const mismatch = this.#match(item, getPattern(index), [...path, index])
+      const mismatch = this.#match(item, pattern, [...path, index])
       if (mismatch === null) isApplied = true
       else if (isSkipped(mismatch)) skipped ??= { ...mismatch, type: 'skip' }
       else return mismatch
@@ -160,15 +152,10 @@ class PatternMatcher {
     const { anchor, pattern: expected } = entry
     const key = isAnchor(entry) ? entry.key : entry.text
     const [actual, path] = [ownValue(mapping, key), [...parent, key]]
-    const stop = (type: PatternMismatch['type'], message = ''): PatternMismatch => ({
-      ...{ type, path, expected, actual },
-      describe: () => message,
-    })
-    if (!isAnchor(entry)) {
-      if (expected !== '*') return this.#match(actual, expected, path)
-      if (actual !== undefined && actual !== null) return null
-      return { ...stop('fail', `${formatPath(parent)}/${key} not found`), actual: undefined }
-    }
+    const stop = (type: PatternMismatch['type']): PatternMismatch => ({ type, path, expected, actual })
+    if (!isAnchor(entry) && expected === '*')
+      return isSet(mapping, key) ? null : { ...stop('fail'), isMissing: true }
+    if (!isAnchor(entry)) return this.#match(actual, expected, path)
     if (actual === undefined) return anchor === '' ? stop('condition') : null
     if (anchor === 'X') return stop('negation')
     if (anchor !== '^') {
@@ -179,9 +166,7 @@ class PatternMatcher {
       throw new Undetermined('An existence anchor is used on something other than a list of mappings.')
     const exists = (pattern: unknown): boolean =>
       actual.some((item, index) => this.#match(item, pattern, [...path, index]) === null)
-    return expected.every(exists)
-      ? null
-      : stop('fail', `existence anchor validation failed at path ${formatPath(path)}`)
+    return expected.every(exists) ? null : stop('fail')
   }
 
   /** Replaces wildcard keys of labels and annotations with a key of the object. Drops values other than strings. */

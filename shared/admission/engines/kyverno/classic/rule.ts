@@ -26,8 +26,9 @@ export interface ValidationRule {
   followsOtherRule(context: EngineContext): boolean
 }
 
-/** The user that Kyverno matches the old object with. */
-const unknownUser = { username: 'kyverno:kyverno-invalid-controller', groups: ['kyverno:invalidgroup'] }
+/** Kyverno matches the old object as if this user created it. */
+const user = { username: 'kyverno:kyverno-invalid-controller', groups: ['kyverno:invalidgroup'] }
+const oldObjectRequest = { operation: 'CREATE', subresource: '', user } as const
 
 function createScope(rule: ValidationRule, context: EngineContext): Scope {
   const { spec } = rule
@@ -35,10 +36,8 @@ function createScope(rule: ValidationRule, context: EngineContext): Scope {
   // After a rule, Kyverno replaces `request.object` with a copy whose integers JMESPath cannot compare.
   if ((isTemplate(spec) || isSet(spec, 'validate', 'foreach')) && rule.followsOtherRule(context))
     scope.setRequest({ object: withInt64(context.request.object) })
-  for (const [name, value] of Object.entries(
-    context.values?.(context.policy.ref.name, textAt(spec, 'name')) ?? {},
-  ))
-    scope.set(name, value)
+  const values = context.values?.(context.policy.ref.name, textAt(spec, 'name')) ?? {}
+  for (const [name, value] of Object.entries(values)) scope.set(name, value)
   scope.declare(spec.context)
   return scope
 }
@@ -65,13 +64,7 @@ function isExistingViolation(rule: ValidationRule, scope: Scope, validate: () =>
     return false
   const { oldObject } = request
   if (oldObject === null) throw new Undetermined('The result depends on the stored object.')
-  const creation = {
-    ...request,
-    operation: 'CREATE',
-    object: oldObject,
-    subresource: '',
-    user: unknownUser,
-  } as const
+  const creation = { ...request, ...oldObjectRequest, object: oldObject }
   const mismatch = rule.matcher(createMatchInput(creation, cluster, () => ({ roles: [], clusterRoles: [] })))
   if (mismatch?.type === 'unknown') throw new Undetermined(mismatch.reason)
   if (mismatch !== null) return false

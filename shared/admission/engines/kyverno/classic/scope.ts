@@ -95,7 +95,7 @@ export class Scope implements VariableSource, SearchHost {
     this.#variables = parent ? variables : { ...getRequestVariables(context.request), ...variables }
     this.#loaders = parent
       ? [...parent.#loaders]
-      : [{ name: 'images', scope: this, load: () => this.#loadImages() }]
+      : [{ name: 'images', scope: this, load: () => findImages(context) }]
   }
 
   get variables(): Fields {
@@ -116,13 +116,10 @@ export class Scope implements VariableSource, SearchHost {
 
   /** Declares the entries of a `context` list. Each can use those before it. */
   declare(entries: unknown): void {
+    const { budget, isDelete } = this
     for (const entry of listOf(entries).map(fieldsOf)) {
       const count = this.#loaders.length
-      const source = {
-        budget: this.budget,
-        isDelete: this.isDelete,
-        query: (text: string) => this.query(text, count),
-      }
+      const source = { budget, isDelete, query: (text: string) => this.query(text, count) }
       this.#loaders.push({ name: textAt(entry, 'name'), scope: this, load: () => this.#load(entry, source) })
     }
   }
@@ -160,17 +157,9 @@ export class Scope implements VariableSource, SearchHost {
     return mergeAt(this.variables, ['request'], Object.fromEntries(lists))
   }
 
-  #loadImages(): unknown {
-    return findImages(this.context.request.object, () => {
-      const settings = this.context.installation.settings?.()
-      if (settings === null) throw new Undetermined('Kyverno’s default registry could not be read.')
-      return settings ?? {}
-    })
-  }
-
   #load(entry: Fields, source: VariableSource): unknown {
     const name = textAt(entry, 'name')
-    if (this.#parent === undefined && /(?<![\w.])element(Index)?\d*\b/.test(toGoJson(entry)))
+    if (this.#parent === undefined && mentions(textAt(entry, 'variable', 'jmesPath'), 'element'))
       throw new Undetermined(`The variable ${name} reads an element outside a foreach.`)
     if (isSet(entry, 'variable')) return this.#loadVariable(name, fieldsOf(entry.variable), source)
     const isTest = this.context.enforcementPoint === 'test'
@@ -185,17 +174,10 @@ export class Scope implements VariableSource, SearchHost {
   #loadConfigMap(entryName: string, reference: unknown, source: VariableSource): Fields {
     const { cluster, policy, enforcementPoint } = this.context
     const resolved = attempt(() => substitute(reference, source))
-    const [name, listed = ''] = [at(resolved, 'name'), at(resolved, 'namespace')]
-    const namespace = listed || policy.ref.namespace || 'default'
+    const name = textAt(resolved, 'name')
+    const namespace = at(resolved, 'namespace') || policy.ref.namespace || 'default'
     const isForeign = policy.ref.namespace !== '' && namespace !== policy.ref.namespace
-    if (
-      resolved instanceof RuleError ||
-      typeof name !== 'string' ||
-      name === '' ||
-      typeof namespace !== 'string' ||
-      isForeign ||
-      this.isSensitive(reference)
-    )
+    if (name === '' || typeof namespace !== 'string' || isForeign || this.isSensitive(reference))
       throw new Undetermined(`The ConfigMap of the variable ${entryName} cannot be determined.`)
     const lookup = findObject(cluster, { group: '', version: 'v1', kind: 'ConfigMap' }, namespace, name)
     if (lookup.state === 'found')

@@ -6,7 +6,13 @@ import type { ObjectPath } from '#shared/apiserver/request/types.ts'
 import { at, type Fields, fieldsOf, isMapping, isSet, listOf, textAt } from '#shared/kube/index.ts'
 import { attempt, RuleError, Undetermined, wrapErrors } from './budget.ts'
 import { type ConditionResult, evaluateConditions } from './conditions.ts'
-import { formatFailedPath, isSkipped, matchPattern, type PatternMismatch } from './pattern.ts'
+import {
+  describeMismatch,
+  formatFailedPath,
+  isSkipped,
+  matchPattern,
+  type PatternMismatch,
+} from './pattern.ts'
 import { ObjectRequired, Scope } from './scope.ts'
 import { substitute } from './variables.ts'
 
@@ -61,10 +67,11 @@ export class Validator {
   }
 
   /** Returns undefined if the substitution fails. */
-  #formatMessage(template: string, scope: Scope): unknown {
+  #formatMessage(template: string, scope: Scope): string | undefined {
     const message = attempt(() => substitute(template, scope))
     if (message instanceof RuleError) return undefined
-    return typeof message === 'string' ? scope.mask(message, template) : message
+    if (typeof message === 'string') return scope.mask(message, template)
+    return "the produced message didn't resolve to a string, check your policy definition."
   }
 
   #checkDeny({ spec, field: parent, scope }: Block): Validation {
@@ -76,16 +83,7 @@ export class Validator {
       return { outcome: 'pass', field, message: 'The deny conditions are not met.', conditions: deciding }
     const template = [this.#message, message].filter(Boolean).join('; ')
     const text = this.#formatMessage(template || `validation error: rule ${this.#name} failed`, scope)
-    const fallback =
-      text === undefined
-        ? message
-        : "the produced message didn't resolve to a string, check your policy definition."
-    return {
-      outcome: 'fail',
-      field,
-      message: typeof text === 'string' ? text : fallback,
-      conditions: deciding,
-    }
+    return { outcome: 'fail', field, message: text ?? message, conditions: deciding }
   }
 
   #checkPatterns(block: Block, key: string): Validation {
@@ -98,7 +96,7 @@ export class Validator {
     if (element === undefined && scope.isDelete) return skip(field, 'Patterns do not apply to a deletion.')
     if (element === undefined && !scope.context.request.isObjectKnown) throw new ObjectRequired()
     const isAny = key === 'anyPattern'
-    if (isAny && !Array.isArray(patterns)) throw new Undetermined('anyPattern is not a list.')
+    if (isAny && listOf(patterns).length === 0) throw new Undetermined('anyPattern has no patterns.')
     const subject = element ?? at(scope.variables, 'request', 'object')
     const mismatches = []
     for (const [index, pattern] of (isAny ? listOf(patterns) : [patterns]).entries()) {
@@ -109,14 +107,13 @@ export class Validator {
     const failures = mismatches.filter(mismatch => !isSkipped(mismatch))
     const locate = (items: typeof failures): Partial<Validation> =>
       scope.isSensitive(spec[key]) ? {} : { mismatches: items, subject }
-    if (mismatches.length === 0) return { outcome: 'pass', field, message: 'anyPattern is empty.' }
     if (failures[0] === undefined)
       return { ...skip(field, 'An anchor of the pattern does not match.'), ...locate(mismatches) }
     const details = failures.map(failure => {
       const rule = isAny ? `rule ${this.#name}[${failure.index}]` : `rule ${this.#name}`
       if (failure.type !== 'error')
         return `${rule} failed at path ${scope.mask(formatFailedPath(failure), spec[key])}`
-      return `${rule} ${isAny ? 'failed' : 'execution error'}: ${scope.mask(failure.describe())}`
+      return `${rule} ${isAny ? 'failed' : 'execution error'}: ${scope.mask(describeMismatch(failure))}`
     })
     const message = this.#formatPatternMessage(details.join(' '), isAny ? null : failures[0], scope)
     const outcome = !isAny && failures[0].type === 'error' ? 'error' : 'fail'
@@ -126,10 +123,8 @@ export class Validator {
   #formatPatternMessage(details: string, mismatch: PatternMismatch | null, scope: Scope): string {
     if (this.#message === '') return `validation error: ${details}`
     const text = this.#formatMessage(this.#message, scope)
-    if (typeof text === 'string')
-      return `validation error: ${text}${text.endsWith('.') ? '' : '.'} ${details}`
-    if (text !== undefined) throw new Undetermined('The rule fails, and its message is not a string.')
-    const cause = mismatch === null ? details : scope.mask(mismatch.describe())
+    if (text !== undefined) return `validation error: ${text}${text.endsWith('.') ? '' : '.'} ${details}`
+    const cause = mismatch === null ? details : scope.mask(describeMismatch(mismatch))
     return `validation error: variables substitution error in rule ${this.#name} execution error: ${cause}`
   }
 
@@ -163,16 +158,9 @@ export class Validator {
     loop.scope.budget.spend(10, nesting)
     if (spec.elementScope === true && !isMapping(element))
       throw new Undetermined('elementScope is true, but an element is not a mapping.')
-    const scope = new Scope(
-      loop.scope.context,
-      {
-        element,
-        elementIndex: BigInt(index),
-        [`element${nesting}`]: element,
-        [`elementIndex${nesting}`]: BigInt(index),
-      },
-      loop.scope,
-    )
+    const elementIndex = BigInt(index)
+    const numbered = { [`element${nesting}`]: element, [`elementIndex${nesting}`]: elementIndex }
+    const scope = new Scope(loop.scope.context, { element, elementIndex, ...numbered }, loop.scope)
     scope.declare(spec.context)
     const preconditions = attempt(() =>
       evaluateConditions(spec.preconditions, `${field}.preconditions`, scope),
