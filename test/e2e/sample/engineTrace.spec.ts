@@ -20,6 +20,21 @@ spec:
       containers: [{name: app, image: 'images.vendor.example/trial:1.0'}]
 `
 
+test('marks the field that fails a Kyverno pattern', async ({ page, open }) => {
+  await open()
+  await expect(page.getByRole('region', { name: 'Problems' })).toBeVisible()
+  const configMap =
+    'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: notes\n  namespace: labs\n  labels: {team: ml}\n'
+  await goTo(page, `whatif?${new URLSearchParams({ object: 'yaml', yaml: configMap })}`)
+  const view = page.locator('[data-view-active]')
+  await expect(view.getByRole('status', { name: 'Verdict' })).toContainText(
+    'ConfigMaps need a data-class label.',
+  )
+  const step = view.getByRole('region', { name: 'Selected step' })
+  await expect(step).toContainText('metadata.labels.data-class = (not set)')
+  await expect(step).toContainText('metadata.labels.data-classEdit field')
+})
+
 test('traces a Gatekeeper denial, saves it as a test, and opens rules from pasted errors', async ({
   page,
   open,

@@ -5,7 +5,9 @@ import { createObject, forbidden } from '#test/support/admission/engines.ts'
 import { computeImpactScope, type ImpactScope } from './scope.ts'
 
 const context = [{ name: 'settings', configMap: { name: 'settings', namespace: '{{ request.namespace }}' } }]
-const policy = createObject('kyverno.io/v1', 'ClusterPolicy', 'registries', { spec: { rules: [{ context }] } })
+const policy = createObject('kyverno.io/v1', 'ClusterPolicy', 'registries', {
+  spec: { rules: [{ context }] },
+})
 const policies: ObjectListState = { state: 'known', staleSince: null, items: [policy] }
 
 function createConfigMap(name: string, clusterPolicies: ObjectListState): ImpactScope | null {

@@ -11,7 +11,7 @@ import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { at, listAt, type SourceLoadState, textAt, timeAt } from '#shared/kube/index.ts'
 import { createField } from '../match.ts'
-import type { CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
+import type { CatalogCode, CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
 import { getRawRule, toCatalogBindings } from './bindings.ts'
 import { type EngineCluster, findEngineProblems, hasAllConstraints } from './problems.ts'
 
@@ -129,7 +129,9 @@ const getCatalogRules = memoizeByObject((policy: EnginePolicy): readonly Catalog
     if (rule.expressions.length === 0 || rule.language === 'other') return [toYamlRule(policy, rule)]
     const expressions = rule.expressions.map(expression => toExpressionRule(expression, rule))
     // Add a heading entry so that denials, which report only the rule name, can link to it.
-    const heading = { path: engineRuleId(rule.field), title: `Rule ${rule.name}`, code: null, message: '' }
+    const preconditions = at(getRawRule(policy, rule.field), 'preconditions')
+    const code = preconditions ? toYamlCode({ preconditions }) : null
+    const heading = { path: engineRuleId(rule.field), title: `Rule ${rule.name}`, code, message: '' }
     return rule.name === '' ? expressions : [heading, ...expressions]
   }),
 )
@@ -147,13 +149,17 @@ function toExpressionRule(expression: EngineExpression, { expressions }: EngineR
   }
 }
 
+function toYamlCode(value: unknown): CatalogCode {
+  return { language: 'text', text: printYaml(value).trimEnd(), warnings: [] }
+}
+
 /** A rule without expressions is shown as YAML. */
 function toYamlRule(policy: EnginePolicy, { field, name }: EngineRule): CatalogRule {
   const rawRule = getRawRule(policy, field) ?? policy.object.spec ?? {}
   return {
     path: engineRuleId(field),
     title: name === '' ? 'Spec' : `Rule ${name}`,
-    code: { language: 'text', text: printYaml(rawRule).trimEnd(), warnings: [] },
+    code: toYamlCode(rawRule),
     message: String(at(rawRule, 'validate', 'message') ?? ''),
   }
 }
