@@ -11,12 +11,16 @@ import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { AuditGroup, AuditTotals, AuditView } from '#shared/ipc/index.ts'
 import { isMapping, textAt } from '#shared/kube/index.ts'
-import { getEngineGaps, toSarifLevel } from '#shared/policy/audit/export.ts'
+import { getEngineGaps, toAuditCheckReport, toResultLevel } from '#shared/policy/audit/export.ts'
 import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { groupByOwner } from '#shared/policy/audit/owners.ts'
 import { mergeTotals } from '#shared/policy/audit/tally.ts'
+import type { AuditFinding } from '#shared/policy/audit/types.ts'
+import type { FilePosition } from '#shared/printing/results.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EngineResults, loadEngineResults } from './auditEngines.ts'
+import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
+import { asIndirect, indexObjects, indexSnapshot, type Locate, locateInput } from './ci/positions.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, appendCommaSeparated, failOnOption, outputOption } from './flags.ts'
 import {
@@ -36,7 +40,7 @@ interface AuditOptions extends SourceOptions, InputOptions {
   readonly namespace: readonly string[]
   readonly failOn?: Severity
   readonly failOnEngines?: boolean
-  readonly output: 'text' | 'csv' | 'json' | 'sarif'
+  readonly output: 'text' | 'csv' | 'json' | CiFormat
 }
 
 type Severity = 'error' | 'warning' | 'note'
@@ -64,7 +68,7 @@ export function addAudit(program: Command): void {
       '--fail-on-engines',
       'count Kyverno, Gatekeeper and PolicyReport results and gaps toward the exit code',
     )
-    .addOption(outputOption('text', 'csv', 'json', 'sarif'))
+    .addOption(outputOption('text', 'csv', 'json', ...ciFormats))
     .action(audit)
 }
 
@@ -153,11 +157,31 @@ async function runAudit(
       return { view, engines, text: formatAudit(view, engines, failOnEngines, ownerRowCount) }
     }
     const engineOptions = engines === null ? {} : { engines: engines.report, countEngines: failOnEngines }
+    if (isCiFormat(options.output)) {
+      const findings = (await session.findings()).filter(finding => finding.engine === undefined)
+      const report = { ...session.getCaveats(), ...engineOptions, findings, totals: view.totals }
+      const locate = createFindingLocator(draft ?? [], await indexSnapshot(options.snapshot))
+      return { view, engines, text: formatReport(toAuditCheckReport(report, locate), options.output) }
+    }
     return { view, engines, text: (await session.exportFile(options.output, signal, engineOptions)).text }
   } finally {
     clearInterval(progressTimer)
     session.close()
     owners.close()
+  }
+}
+
+/** Prefers the rule in the draft, which is what a pull request changes, to the object's own file. */
+function createFindingLocator(
+  draft: readonly InputObject[],
+  locateInSnapshot: Locate,
+): (finding: AuditFinding) => FilePosition | undefined {
+  const locateInDraft = indexObjects(draft)
+  // A draft can also change results through a binding, a parameter or a namespace.
+  const draftStart = draft[0] && locateInput(draft[0])
+  return ({ kind, policy, field, object, change }) => {
+    const rule = locateInDraft({ apiVersion: '', kind, namespace: '', name: policy, field })
+    return asIndirect(rule ?? (change === 'new' ? draftStart : undefined)) ?? locateInSnapshot(object)
   }
 }
 
@@ -185,7 +209,7 @@ function reachesSeverity(totals: AuditTotals, failOn: Severity | undefined): boo
   // With a draft, only new findings count.
   const hasDraft = Object.keys(totals.byChange).length > 0
   return Object.keys(hasDraft ? totals.newByEffect : totals.byEffect).some(
-    effect => severities.indexOf(toSarifLevel(effect as AuditGroup['effect'])) <= threshold,
+    effect => severities.indexOf(toResultLevel(effect as AuditGroup['effect'])) <= threshold,
   )
 }
 

@@ -1,6 +1,10 @@
 import type { Command } from 'commander'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { CrdReport, UpgradeVerdict } from '#shared/ipc/index.ts'
+import type { CheckResult } from '#shared/printing/results.ts'
+import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
+import { indexSnapshot, type Locate, listObjects } from './ci/positions.ts'
+import { toCrdResults, toIssueResults } from './ci/upgradeResults.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { hasInput, type InputOptions, readInputFiles, withInputOptions } from './input.ts'
@@ -17,13 +21,14 @@ import {
 interface CheckUpgradeOptions extends SourceOptions, InputOptions {
   readonly to?: string
   readonly namespace?: string
-  readonly output: 'text' | 'json'
+  readonly output: 'text' | 'json' | CiFormat
 }
 
 interface Result {
   readonly report: UpgradeVerdict
   readonly lines: readonly string[]
   readonly json: object
+  listResults(locateInSnapshot: Locate): readonly CheckResult[]
 }
 
 const maxSectionLines = 50
@@ -35,7 +40,7 @@ export function addCheckUpgrade(program: Command): void {
     .description('check what new CRDs (-f) or a newer Kubernetes version (--to) would break')
     .option('--to <version>', 'Kubernetes version to check, such as 1.37')
     .option('-n, --namespace <namespace>', 'skip objects in other namespaces (default: all)')
-    .addOption(outputOption('text', 'json'))
+    .addOption(outputOption('text', 'json', ...ciFormats))
     .addHelpText(
       'after',
       '\nExit codes: 0 nothing breaks, 1 something breaks, 2 usage or input error, 3 nothing found but incomplete.',
@@ -46,16 +51,20 @@ export function addCheckUpgrade(program: Command): void {
 async function checkUpgrade(options: CheckUpgradeOptions): Promise<void> {
   if (hasInput(options) === Boolean(options.to))
     throw new UsageError('Specify either new CRDs with -f or -k, or a Kubernetes version with --to.')
-  const { report, lines, json } = await (options.to ? checkKubernetes(options) : checkCrds(options))
+  const { report, lines, json, listResults } = await (options.to
+    ? checkKubernetes(options)
+    : checkCrds(options))
   const { tone, incomplete } = report
   const headline = options.namespace
     ? `${report.headline} (skipped all namespaces except ${options.namespace})`
     : report.headline
-  console.log(
-    options.output === 'json'
-      ? JSON.stringify({ version: 1, summary: headline, ...json, incomplete }, null, 2)
-      : [headline, ...lines].map(oneLine).join('\n'),
-  )
+  if (isCiFormat(options.output)) {
+    const results = listResults(await indexSnapshot(options.snapshot))
+    const checkReport = { summary: headline, results, gaps: incomplete, skipped: [], assumptions: [] }
+    console.log(formatReport(checkReport, options.output))
+  } else if (options.output === 'json')
+    console.log(JSON.stringify({ version: 1, summary: headline, ...json, incomplete }, null, 2))
+  else console.log([headline, ...lines].map(oneLine).join('\n'))
   for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
   if (tone === 'bad') throw new ExitError(1)
   if (tone === 'unknown') throw new ExitError(3)
@@ -76,7 +85,15 @@ async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): P
       signal,
       noTimeout,
     ).finally(progress.end)
-    return { report, lines: formatCrdDetails(report, maxSectionLines), json: crdReportToJson(api, report) }
+    return {
+      report,
+      lines: formatCrdDetails(report, maxSectionLines),
+      json: crdReportToJson(api, report),
+      listResults: locate => [
+        ...toCrdResults(api, report, listObjects(input.files)),
+        ...toIssueResults(api, report.dependents, locate),
+      ],
+    }
   })
 }
 
@@ -89,6 +106,11 @@ function checkKubernetes({ namespace = '', to = '', ...options }: CheckUpgradeOp
       signal,
       noTimeout,
     )
-    return { report, lines: formatKubernetesDetails(report), json: kubernetesReportToJson(api, report) }
+    return {
+      report,
+      lines: formatKubernetesDetails(report),
+      json: kubernetesReportToJson(api, report),
+      listResults: locate => toIssueResults(api, report.issues, locate),
+    }
   })
 }

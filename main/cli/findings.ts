@@ -10,14 +10,15 @@ import {
   severities,
 } from '#shared/admission/findings/types.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
-import { formatFindingsJson, formatFindingsSarif, getFindingsGaps } from '#shared/policy/findings/export.ts'
+import { formatFindingsJson, getFindingsGaps, toFindingsCheckReport } from '#shared/policy/findings/export.ts'
 import { areFindingsSettled, type ExtraFindings, mergeFindings } from '#shared/policy/findings/view.ts'
+import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
+import { indexSnapshot } from './ci/positions.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
 import { optionalChecks } from './optionalFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { indentLines, oneLine } from './terminal.ts'
-import { version } from './version.ts'
 
 interface FindingsOptions extends SourceOptions {
   readonly failOn?: FindingSeverity
@@ -25,7 +26,7 @@ interface FindingsOptions extends SourceOptions {
   readonly include?: readonly (keyof typeof optionalChecks)[]
   readonly readSecrets?: true
   readonly handshake?: true
-  readonly output: 'text' | 'json' | 'sarif'
+  readonly output: 'text' | 'json' | CiFormat
 }
 
 export function addFindingsCommand(program: Command): void {
@@ -38,7 +39,7 @@ export function addFindingsCommand(program: Command): void {
     )
     .option('--read-secrets', 'read Secrets to check webhook serving certificates')
     .option('--handshake', 'check webhook certificates with a TLS handshake over a port forward')
-    .addOption(outputOption('text', 'json', 'sarif'))
+    .addOption(outputOption('text', 'json', ...ciFormats))
     .action(printFindings)
 }
 
@@ -47,8 +48,10 @@ export function addFindingsCommand(program: Command): void {
  */
 async function printFindings(options: FindingsOptions): Promise<void> {
   const view = await withSource(options, source => loadFindings(source, options))
-  const formatters = { text: formatFindingsText, json: formatFindingsJson, sarif: formatFindingsSarif }
-  console.log(formatters[options.output](view, version).trimEnd())
+  const { output, snapshot } = options
+  if (isCiFormat(output))
+    console.log(formatReport(toFindingsCheckReport(view, await indexSnapshot(snapshot)), output))
+  else console.log((output === 'json' ? formatFindingsJson(view) : formatFindingsText(view)).trimEnd())
   const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
   const gaps = [...getFindingsGaps(view).map(({ message }) => message), ...engineGaps]
   for (const message of gaps) console.error(`incomplete: ${oneLine(message)}`)

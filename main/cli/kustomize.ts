@@ -24,7 +24,7 @@ export async function buildKustomization(folder: string): Promise<ManifestFile> 
         windowsHide: true,
       })
       if (stderr.length > 0) console.error(stderr.toString().trimEnd())
-      return { file: `output of ${command}`, ...decodeText(stdout) }
+      return { file: `output of ${command}`, kustomization: folder, ...decodeText(stdout) }
     } catch (error) {
       const { code, stderr, message } = error as NodeJS.ErrnoException & { readonly stderr?: Buffer }
       if (code === 'ENOENT') continue

@@ -7,6 +7,8 @@ import {
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
+import { toTraceReport } from './ci/traceResults.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, appendValue, outputOption } from './flags.ts'
 import {
@@ -29,7 +31,7 @@ export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOpt
   readonly dryRun: 'server' | 'client' | 'none'
   readonly all: boolean
   readonly failOnPods: boolean
-  readonly output: 'text' | 'json'
+  readonly output: 'text' | 'json' | CiFormat
 }
 
 const exitCodes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
@@ -68,7 +70,7 @@ export function addTraceCommand(program: Command): void {
     )
     .option('--fail-on-pods', 'exit with code 1 if the Pods of a workload would be denied', false)
     .option('--all', 'also show steps that do not match', false)
-    .addOption(outputOption('text', 'json'))
+    .addOption(outputOption('text', 'json', ...ciFormats))
     .action(trace)
 }
 
@@ -106,7 +108,9 @@ async function trace(options: TraceOptions): Promise<void> {
     const batch = engine.traces.openBatch(api, { signal })
     return traceAll(batch).finally(() => batch.close())
   })
-  if (options.output === 'json') console.log(JSON.stringify(tracesToJson(results), null, 2))
+  if (isCiFormat(options.output))
+    console.log(formatReport(toTraceReport(results, objects, options.failOnPods), options.output))
+  else if (options.output === 'json') console.log(JSON.stringify(tracesToJson(results), null, 2))
   else console.log(results.map(result => formatTrace(result, options.all)).join('\n\n'))
   if (results.some(({ check }) => check?.reason === 'AlreadyExists'))
     console.error('note: To trace a change to an existing object, add --operation update.')

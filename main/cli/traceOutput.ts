@@ -159,7 +159,7 @@ function formatHeadline(request: TraceRequest): string {
   return `${operation} ${target}${name === '' ? '' : ` ${name}`}${scope} as ${user.username}`
 }
 
-function formatVerdict(trace: Trace, check: DryRunCheckResult | null): string {
+export function formatVerdict(trace: Trace, check: DryRunCheckResult | null): string {
   const { verdict, status } = trace
   const suffix = check === null ? '' : ' (server dry run)'
   switch (verdict) {

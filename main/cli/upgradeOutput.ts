@@ -7,19 +7,16 @@ import type {
   ReportedChange,
   UpgradeIssue,
 } from '#shared/ipc/index.ts'
-import type { LinkedObject } from '#shared/kinds/index.ts'
+import { formatResultObject } from '#shared/printing/results.ts'
 import { objectReference } from './objectReference.ts'
 
-const formatName = ({ kind, namespace, name }: LinkedObject): string =>
-  `${kind} ${namespace && `${namespace}/`}${name}`.trim()
-
-const formatIssue = ({ object, reason }: UpgradeIssue): string => `${formatName(object)}: ${reason}`
+const formatIssue = ({ object, reason }: UpgradeIssue): string => `${formatResultObject(object)}: ${reason}`
 
 const formatChange = ({ crd, version, path, description }: ReportedChange): string =>
   `${[crd, version, path].filter(Boolean).join(' ')}: ${description}`
 
 const formatObject = ({ object, effects }: AffectedObject): string =>
-  `${formatName(object)}: ${effects.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`)).join('; ')}`
+  `${formatResultObject(object)}: ${effects.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`)).join('; ')}`
 
 function formatSection(
   title: string,

@@ -38,6 +38,12 @@ export function findPathPosition(
   return lines.at(root ? nearestNode(root, path).contentFrom : 0)
 }
 
+export function splitFieldPath(fieldPath: string): ManifestPath {
+  return [...fieldPath.matchAll(/\[(\d+)\]|\["?([^\]"]+)"?\]|([^.[\]]+)/g)].map(([, index, key, name]) =>
+    index === undefined ? (key ?? name ?? '') : Number(index),
+  )
+}
+
 /** Finds the source position of a server field path such as `spec.template.spec.containers[0].image`. */
 export function locateServerField(
   text: string,
@@ -45,9 +51,7 @@ export function locateServerField(
   objectPath: readonly (string | number)[],
   fieldPath: string,
 ): { readonly line: number; readonly column: number } | null {
-  const segments = [...fieldPath.matchAll(/\[(\d+)\]|\["?([^\]"]+)"?\]|([^.[\]]+)/g)].map(
-    ([, index, key, name]) => (index === undefined ? (key ?? name ?? '') : Number(index)),
-  )
+  const segments = splitFieldPath(fieldPath)
   for (let length = segments.length; length > 0; length--) {
     const range = findPathRange(text, documentIndex, [...objectPath, ...segments.slice(0, length)])
     if (range !== null) return { line: range.line, column: range.column }

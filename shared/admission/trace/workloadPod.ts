@@ -92,6 +92,11 @@ export function getWorkloadTemplate(object: unknown): JsonObject | undefined {
   return isMapping(template) ? objectOf(template) : undefined
 }
 
+/** The field of a workload that contains its Pod template. */
+export function getTemplateField(object: unknown): string {
+  return [...(controllerOf(object)?.specPath ?? ['spec']), 'template'].join('.')
+}
+
 /** The request with which a workload's controller creates its first Pod. Null for other objects. */
 export function createPodRequest(object: JsonObject | null, namespace: string): TraceRequest | null {
   const controller = controllerOf(object)

@@ -1,7 +1,8 @@
 import { csvLine } from '#shared/printing/csv.ts'
+import type { CheckReport, CheckResult, FilePosition, ResultLevel } from '#shared/printing/results.ts'
+import { formatSarif } from '#shared/printing/sarif.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { describeOmittedFindings } from './omitted.ts'
-import { escapeSarifText, formatSarif } from './sarif.ts'
 import type {
   AuditCaveats,
   AuditEffect,
@@ -108,52 +109,54 @@ export function formatAuditJson(report: AuditReport): string {
   return `${JSON.stringify(file, null, 2)}\n`
 }
 
-type SarifLevel = 'error' | 'warning' | 'note'
-
-const sarifLevels: Readonly<Record<AuditEffect, SarifLevel>> = {
-  denied: 'error',
-  warned: 'warning',
-  audited: 'note',
-  error: 'warning',
-  mutated: 'note',
-  called: 'note',
-  unknown: 'note',
-  reported: 'error',
+const effectStatuses: Readonly<Record<AuditEffect, Pick<CheckResult, 'level' | 'label'>>> = {
+  denied: { level: 'error', label: 'Denied' },
+  warned: { level: 'warning', label: 'Warning' },
+  audited: { level: 'note', label: 'Audited' },
+  error: { level: 'warning', label: 'Error ignored' },
+  mutated: { level: 'note', label: 'Mutated' },
+  called: { level: 'note', label: 'Webhook called' },
+  unknown: { level: 'note', label: 'Unknown' },
+  reported: { level: 'error', label: 'Failed' },
 }
 
-export function toSarifLevel(effect: AuditEffect): SarifLevel {
-  return sarifLevels[effect]
-}
-
-/** Formats findings as SARIF 2.1.0. Kyverno and Gatekeeper findings are notes without `countEngines`. */
-export function formatAuditSarif(report: AuditReport, toolVersion: string): string {
-  const { assumptions, engines, countEngines = false } = report
-  const ruleIndexes = new Map<string, number>()
-  const results = allFindings(report).map(finding => {
-    const ruleId = `${finding.kind}/${finding.policy}`
-    const ruleIndex = ruleIndexes.get(ruleId) ?? ruleIndexes.size
-    ruleIndexes.set(ruleId, ruleIndex)
-    const { object, message, effect, change, binding, engine, rule, source } = finding
-    const name = [object.apiVersion, object.kind, object.namespace, object.name]
-      .filter(part => part !== '')
-      .join('/')
-    return {
-      ruleId,
-      ruleIndex,
-      level: engine === undefined || countEngines ? toSarifLevel(effect) : 'note',
-      message: { text: escapeSarifText(message) },
-      ...(change === undefined ? {} : { baselineState: baselineStates[change] }),
-      locations: [{ logicalLocations: [{ name: object.name, fullyQualifiedName: name, kind: 'resource' }] }],
-      properties: { effect, binding, engine, rule, source },
-    }
-  })
-  return formatSarif({
-    toolVersion,
-    rules: [...ruleIndexes.keys()].map(id => ({ id, name: id })),
-    results,
-    gaps: [...collectGaps(report), ...(countEngines ? getEngineGaps(engines) : [])],
-    notes: [...assumptions, ...(countEngines ? [] : getEngineGaps(engines))],
-  })
+export function toResultLevel(effect: AuditEffect): ResultLevel {
+  return effectStatuses[effect].level
 }
 
 const baselineStates = { new: 'new', gone: 'absent', same: 'unchanged' } as const
+const changeSuffixes = { new: ' (new)', gone: ' (resolved)', same: '' } as const
+
+/** Resolved findings are notes. So are Kyverno and Gatekeeper findings without `countEngines`. */
+export function toAuditCheckReport(
+  report: AuditReport,
+  locate?: (finding: AuditFinding) => FilePosition | undefined,
+): CheckReport {
+  const { totals, assumptions, engines, countEngines = false } = report
+  const results = allFindings(report).map((finding): CheckResult => {
+    const { kind, policy, object, message, effect, change, binding, engine, rule, source } = finding
+    const { level, label } = effectStatuses[effect]
+    return {
+      rule: { id: `${kind}/${policy}` },
+      level: change !== 'gone' && (engine === undefined || countEngines) ? level : 'note',
+      label: `${label}${changeSuffixes[change ?? 'same']}`,
+      message,
+      locations: [{ object, position: locate?.(finding) }],
+      sarif: {
+        baselineState: change && baselineStates[change],
+        properties: { effect, binding, engine, rule, source },
+      },
+    }
+  })
+  return {
+    summary: `Audit: ${pluralize(totals.findings + (engines?.totals.findings ?? 0), 'finding')}`,
+    results,
+    gaps: [...collectGaps(report), ...(countEngines ? getEngineGaps(engines) : [])],
+    skipped: countEngines ? [] : getEngineGaps(engines),
+    assumptions,
+  }
+}
+
+export function formatAuditSarif(report: AuditReport, toolVersion: string): string {
+  return formatSarif(toAuditCheckReport(report), toolVersion)
+}

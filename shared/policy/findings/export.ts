@@ -1,8 +1,9 @@
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
-import type { Finding, FindingObject, FindingSeverity } from '#shared/admission/findings/types.ts'
-import { getSourceGaps } from '#shared/kube/index.ts'
-import { escapeSarifText, formatSarif } from '#shared/policy/audit/sarif.ts'
+import type { Finding, FindingSeverity } from '#shared/admission/findings/types.ts'
+import { apiVersionOf, getSourceGaps } from '#shared/kube/index.ts'
 import type { TextTable } from '#shared/printing/csv.ts'
+import type { CheckReport, CheckResult, FilePosition, ResultObject } from '#shared/printing/results.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { areFindingsSettled, type ExtraFindings, type FindingsView, mergeFindings } from './view.ts'
 
 /** The version of the JSON export format. See docs/findings.md. */
@@ -64,48 +65,46 @@ export function formatFindingsJson(view: FindingsView): string {
   return `${JSON.stringify(report, null, 2)}\n`
 }
 
-const sarifLevels: Readonly<Record<FindingSeverity, 'error' | 'warning' | 'note'>> = {
-  high: 'error',
-  medium: 'warning',
-  low: 'note',
-  info: 'note',
+const severityStatuses: Readonly<Record<FindingSeverity, Pick<CheckResult, 'level' | 'label'>>> = {
+  high: { level: 'error', label: 'High' },
+  medium: { level: 'warning', label: 'Medium' },
+  low: { level: 'note', label: 'Low' },
+  info: { level: 'note', label: 'Info' },
 }
 
-/** Formats findings as SARIF 2.1.0. */
-export function formatFindingsSarif(view: FindingsView, toolVersion: string): string {
+export function toFindingsCheckReport(
+  view: FindingsView,
+  locate: (object: ResultObject) => FilePosition | undefined,
+): CheckReport {
   const { findings, omitted, notes } = view
-  const ids = [...new Set(findings.map(({ id }) => id))]
-  const rules = ids.map(id => {
-    const { title, description, impact, fix, severity } = checkTexts[id]
+  const results = findings.map((finding): CheckResult => {
+    const { title, description, impact, fix, severity } = checkTexts[finding.id]
+    const help = {
+      title,
+      description: `${description} ${impact}`,
+      fix,
+      level: severityStatuses[severity].level,
+    }
     return {
-      id,
-      name: id,
-      shortDescription: { text: title },
-      fullDescription: { text: `${description} ${impact}` },
-      help: { text: fix },
-      defaultConfiguration: { level: sarifLevels[severity] },
+      rule: { id: finding.id, help },
+      ...severityStatuses[finding.severity],
+      message: `${finding.title}. ${finding.evidence.join(' ')}`,
+      locations: finding.objects.map(({ kind, ref: { resource, namespace, name }, field }) => {
+        const object = { apiVersion: apiVersionOf(resource), kind, namespace, name, field }
+        return { object, position: locate(object) }
+      }),
+      sarif: {
+        partialFingerprints: { gatehouseKey: finding.key },
+        properties: { severity: finding.severity, fix: finding.fix.description, docs: finding.docs },
+      },
     }
   })
-  const results = findings.map(finding => ({
-    ruleId: finding.id,
-    ruleIndex: ids.indexOf(finding.id),
-    level: sarifLevels[finding.severity],
-    message: { text: escapeSarifText(`${finding.title}. ${finding.evidence.join(' ')}`) },
-    locations: finding.objects.map(object => ({
-      logicalLocations: [
-        { name: object.ref.name, fullyQualifiedName: qualifiedName(object), kind: 'resource' },
-      ],
-    })),
-    partialFingerprints: { gatehouseKey: finding.key },
-    properties: { severity: finding.severity, fix: finding.fix.description, docs: finding.docs },
-  }))
-  const gaps = getFindingsGaps(view).map(({ message }) => message)
-  const truncationNotes =
-    omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []
-  return formatSarif({ toolVersion, rules, results, gaps, notes: [...truncationNotes, ...notes] })
-}
-
-function qualifiedName({ kind, ref, field }: FindingObject): string {
-  const parts = [ref.resource.group, ref.resource.version, kind, ref.namespace, ref.name, field ?? '']
-  return parts.filter(part => part !== '').join('/')
+  const omissions = omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []
+  return {
+    summary: `Admission configuration: ${pluralize(findings.length + omitted, 'finding')}`,
+    results,
+    gaps: getFindingsGaps(view).map(({ message }) => message),
+    skipped: [...omissions, ...notes],
+    assumptions: [],
+  }
 }

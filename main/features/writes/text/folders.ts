@@ -13,6 +13,8 @@ export interface ManifestFile {
   readonly encoding?: FileEncoding
   /** Set if the file could not be read. `text` is then empty. */
   readonly readError?: string
+  /** The folder, if the text is the output of a Kustomize build. */
+  readonly kustomization?: string
 }
 
 interface ReadOptions {

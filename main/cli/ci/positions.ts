@@ -1,0 +1,94 @@
+/** Finds the file and line of an object. docs/ci.md has the rules. */
+import { statSync } from 'node:fs'
+import { join, relative, sep } from 'node:path'
+import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import { parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { readObjects } from '#shared/manifest/objects.ts'
+import { locateServerField } from '#shared/manifest/pathRange.ts'
+import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
+import type { InputObject } from '../input.ts'
+
+export type Locate = (object: ResultObject) => FilePosition | undefined
+
+const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true
+
+const toRelativePath = (path: string): string => relative('.', path).replaceAll(sep, '/')
+
+/** The first line of the first path that is a file. */
+function locateFile(paths: readonly string[]): FilePosition | undefined {
+  const file = paths.find(isFile)
+  return file === undefined ? undefined : { file: toRelativePath(file), line: 1, isIndirect: true }
+}
+
+/** The line of the field, of its closest parent that exists, or of the object. */
+export function locateInput(input: InputObject, field = ''): FilePosition | undefined {
+  const { source, document, path, line } = input
+  if (source.kustomization !== undefined) {
+    const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
+    return locateFile(names.map(name => join(source.kustomization ?? '', name)))
+  }
+  if (!isFile(source.file)) return locateFile(listHelmTemplates(input))
+  return {
+    file: toRelativePath(source.file),
+    line: locateServerField(source.text, document, path, field)?.line ?? line,
+  }
+}
+
+/** Helm starts each document with `# Source: CHART/templates/FILE`, but does not say where the chart is. */
+function listHelmTemplates({ source, line }: InputObject): readonly string[] {
+  const comment = source.text.split('\n', line).findLast(text => /^(---|# Source: )/.test(text)) ?? ''
+  const [, chart, template] =
+    /^# Source: ([\w.-]{1,100})\/((?:[\w-]{1,100}\/){1,9}[\w.-]{1,100})\r?$/.exec(comment) ?? []
+  return chart && template ? [join(chart, template), join('charts', chart, template), template] : []
+}
+
+/** The objects of the files that can be parsed. */
+export function listObjects(files: readonly ManifestFile[]): readonly InputObject[] {
+  return files.flatMap(source => {
+    const parsed = readObjects(source.text)
+    return parsed.ok ? parsed.objects.map(object => ({ ...object, source })) : []
+  })
+}
+
+/** Finds objects by identity. A manifest may omit the namespace, or set one on a cluster-scoped object. */
+export function indexObjects(inputs: readonly InputObject[]): Locate {
+  const byName = Map.groupBy(inputs, ({ object }) => `${object.kind}/${textAt(object, 'metadata', 'name')}`)
+  const namespaceOf = ({ object }: InputObject): string => textAt(object, 'metadata', 'namespace')
+  const positions = new Map<string, FilePosition | undefined>()
+  const find: Locate = ({ apiVersion, kind, namespace, name, field }) => {
+    const candidates = (byName.get(`${kind}/${name}`) ?? []).filter(
+      ({ object }) =>
+        apiVersion === '' ||
+        parseApiVersion(textAt(object, 'apiVersion')).group === parseApiVersion(apiVersion).group,
+    )
+    const input =
+      candidates.findLast(candidate => namespaceOf(candidate) === namespace) ??
+      candidates.findLast(candidate => namespace === '' || namespaceOf(candidate) === '')
+    return input && locateInput(input, field)
+  }
+  // Many results share one rule of a draft, and finding a field can parse its file again.
+  return object => {
+    const key = JSON.stringify(object)
+    if (!positions.has(key)) positions.set(key, find(object))
+    return positions.get(key)
+  }
+}
+
+/** Archives, and snapshots above the size limit of manifests, have no lines. */
+export async function indexSnapshot(paths: readonly string[]): Promise<Locate> {
+  const plainPaths = paths.filter(path => !/\.(gz|tgz|tar|zip)$/i.test(path))
+  const files = await readManifests(plainPaths, {}).catch((error: unknown) => {
+    if (!isAppError(error)) throw error
+    console.error(`warning: Could not find the lines of the snapshot's objects. ${error.message}`)
+    return []
+  })
+  const locate = indexObjects(listObjects(files))
+  const onlyFile = paths.length === 1 ? locateFile(paths) : undefined
+  return object => locate(object) ?? onlyFile
+}
+
+/** Marks the position of a draft that affects an existing object. */
+export function asIndirect(position: FilePosition | undefined): FilePosition | undefined {
+  return position && { ...position, isIndirect: true }
+}

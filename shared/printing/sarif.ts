@@ -1,0 +1,68 @@
+import { type CheckReport, type CheckResult, formatResultObject, type ResultLocation } from './results.ts'
+
+/** Formats a report as a SARIF (Static Analysis Results Interchange Format) 2.1.0 log. */
+export function formatSarif(report: CheckReport, toolVersion: string): string {
+  const { results, gaps, skipped, assumptions } = report
+  const rules = [...new Map(results.map(({ rule }) => [rule.id, rule])).values()]
+  const ruleIndexes = new Map(rules.map(({ id }, index) => [id, index]))
+  const toNotifications = (level: 'warning' | 'note', texts: readonly string[]): readonly object[] =>
+    texts.map(text => ({ level, message: toMessage(text) }))
+  const run = {
+    tool: { driver: { name: 'Gatehouse', version: toolVersion, rules: rules.map(toRule) } },
+    invocations: [
+      {
+        executionSuccessful: gaps.length === 0,
+        toolExecutionNotifications: [
+          ...toNotifications('warning', gaps),
+          ...toNotifications('note', [...assumptions, ...skipped]),
+        ],
+      },
+    ],
+    results: results.map(result => toResult(result, ruleIndexes.get(result.rule.id))),
+  }
+  const log = { $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] }
+  return `${JSON.stringify(log, null, 2)}\n`
+}
+
+function toRule({ id, help }: CheckResult['rule']): object {
+  if (help === undefined) return { id, name: id }
+  return {
+    id,
+    name: id,
+    shortDescription: { text: help.title },
+    fullDescription: { text: help.description },
+    help: { text: help.fix },
+    defaultConfiguration: { level: help.level },
+  }
+}
+
+function toResult({ rule, level, message, locations, sarif }: CheckResult, ruleIndex?: number): object {
+  const [first] = locations
+  // GitHub does not show logical locations, so nothing else would identify the object.
+  const text = first?.position?.isIndirect ? `${formatResultObject(first.object)}: ${message}` : message
+  return {
+    ruleId: rule.id,
+    ruleIndex,
+    level,
+    message: toMessage(text),
+    locations: locations.map(toLocation),
+    ...sarif,
+  }
+}
+
+/** GitHub rejects a location without a file, so an object that has none gets a virtual path. */
+function toLocation({ object, position }: ResultLocation): object {
+  const { apiVersion, kind, namespace, name, field } = object
+  const path = [apiVersion, kind, namespace, name].filter(Boolean).join('/')
+  const { file, line } = position ?? { file: `kubernetes-objects/${path}`, line: 1 }
+  const uri = file.toWellFormed().split('/').map(encodeURIComponent).join('/')
+  return {
+    physicalLocation: { artifactLocation: { uri }, region: { startLine: line } },
+    logicalLocations: [{ name, fullyQualifiedName: field ? `${path}/${field}` : path, kind: 'resource' }],
+  }
+}
+
+/** Escapes `[text](url)`, which viewers render as a link (section 3.11.6). Messages contain cluster data. */
+function toMessage(text: string): object {
+  return { text: text.replaceAll('](', '\\](') }
+}
