@@ -16,7 +16,7 @@ import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { groupByOwner } from '#shared/policy/audit/owners.ts'
 import { mergeTotals } from '#shared/policy/audit/tally.ts'
 import type { AuditFinding } from '#shared/policy/audit/types.ts'
-import type { FilePosition } from '#shared/printing/results.ts'
+import { type FilePosition, type ResultLevel, resultLevels } from '#shared/printing/results.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EngineResults, loadEngineResults } from './auditEngines.ts'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
@@ -38,14 +38,11 @@ import { indentLines, oneLine } from './terminal.ts'
 interface AuditOptions extends SourceOptions, InputOptions {
   readonly policy: readonly string[]
   readonly namespace: readonly string[]
-  readonly failOn?: Severity
+  readonly failOn?: ResultLevel
   readonly failOnEngines?: boolean
   readonly output: 'text' | 'csv' | 'json' | CiFormat
 }
 
-type Severity = 'error' | 'warning' | 'note'
-
-const severities: readonly Severity[] = ['error', 'warning', 'note']
 const progressIntervalMs = 2000
 
 export function addAudit(program: Command): void {
@@ -63,7 +60,7 @@ export function addAudit(program: Command): void {
       appendCommaSeparated,
       [],
     )
-    .addOption(failOnOption(severities))
+    .addOption(failOnOption(resultLevels))
     .option(
       '--fail-on-engines',
       'count Kyverno, Gatekeeper and PolicyReport results and gaps toward the exit code',
@@ -203,13 +200,13 @@ function throwIfFailed({ state, error, line }: AuditView, draft: readonly InputO
   if (state !== 'done') throw new AppError(error ?? { kind: 'cancelled', message: 'The audit was canceled.' })
 }
 
-function reachesSeverity(totals: AuditTotals, failOn: Severity | undefined): boolean {
+function reachesSeverity(totals: AuditTotals, failOn: ResultLevel | undefined): boolean {
   if (failOn === undefined) return false
-  const threshold = severities.indexOf(failOn)
+  const threshold = resultLevels.indexOf(failOn)
   // With a draft, only new findings count.
   const hasDraft = Object.keys(totals.byChange).length > 0
   return Object.keys(hasDraft ? totals.newByEffect : totals.byEffect).some(
-    effect => severities.indexOf(toResultLevel(effect as AuditGroup['effect'])) <= threshold,
+    effect => resultLevels.indexOf(toResultLevel(effect as AuditGroup['effect'])) <= threshold,
   )
 }
 

@@ -3,8 +3,8 @@ import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { CrdReport, UpgradeVerdict } from '#shared/ipc/index.ts'
 import type { CheckResult } from '#shared/printing/results.ts'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
-import { indexSnapshot, type Locate, listObjects } from './ci/positions.ts'
-import { toCrdResults, toIssueResults } from './ci/upgradeResults.ts'
+import { indexSnapshot, type Locate } from './ci/positions.ts'
+import { toCrdResults, toIssueResult } from './ci/upgradeResults.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { hasInput, type InputOptions, readInputFiles, withInputOptions } from './input.ts'
@@ -51,9 +51,7 @@ export function addCheckUpgrade(program: Command): void {
 async function checkUpgrade(options: CheckUpgradeOptions): Promise<void> {
   if (hasInput(options) === Boolean(options.to))
     throw new UsageError('Specify either new CRDs with -f or -k, or a Kubernetes version with --to.')
-  const { report, lines, json, listResults } = await (options.to
-    ? checkKubernetes(options)
-    : checkCrds(options))
+  const { report, lines, json, listResults } = await (options.to ? checkKubernetes : checkCrds)(options)
   const { tone, incomplete } = report
   const headline = options.namespace
     ? `${report.headline} (skipped all namespaces except ${options.namespace})`
@@ -85,15 +83,12 @@ async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): P
       signal,
       noTimeout,
     ).finally(progress.end)
-    return {
-      report,
-      lines: formatCrdDetails(report, maxSectionLines),
-      json: crdReportToJson(api, report),
-      listResults: locate => [
-        ...toCrdResults(api, report, listObjects(input.files)),
-        ...toIssueResults(api, report.dependents, locate),
-      ],
-    }
+    const listResults = (locate: Locate): readonly CheckResult[] => [
+      ...toCrdResults(api, report, input.files),
+      ...report.dependents.map(issue => toIssueResult(api, issue, locate)),
+    ]
+    const json = crdReportToJson(api, report)
+    return { report, lines: formatCrdDetails(report, maxSectionLines), json, listResults }
   })
 }
 
@@ -110,7 +105,7 @@ function checkKubernetes({ namespace = '', to = '', ...options }: CheckUpgradeOp
       report,
       lines: formatKubernetesDetails(report),
       json: kubernetesReportToJson(api, report),
-      listResults: locate => toIssueResults(api, report.issues, locate),
+      listResults: locate => report.issues.map(issue => toIssueResult(api, issue, locate)),
     }
   })
 }

@@ -35,6 +35,7 @@ const ignoredFlags: Readonly<Record<string, readonly string[]>> = {
   contexts: ['context', 'namespace', 'as', 'as-group', 'as-uid'],
   explain: ['namespace'],
   findings: ['namespace'],
+  mcp: ['namespace'],
   trace: ['as-uid'],
 }
 

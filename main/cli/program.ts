@@ -13,6 +13,7 @@ import { addFindingsCommand } from './findings.ts'
 import { addGlobalFlags, assumeCompleteHelp, outputOption } from './flags.ts'
 import { addGetCommand } from './get.ts'
 import { addHealth } from './health.ts'
+import { addMcpCommand } from './mcp/command.ts'
 import { addNetwork } from './network.ts'
 import { addProblems } from './problems.ts'
 import { addReport } from './report.ts'
@@ -59,6 +60,7 @@ export function createProgram(): Command {
   addFindingsCommand(program)
   addTestCommand(program)
   addExplainCommand(program)
+  addMcpCommand(program)
   addGlobalFlags(program)
   return program
 }

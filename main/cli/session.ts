@@ -9,6 +9,7 @@ import type { GlobalOptions } from './flags.ts'
 import { chooseContexts, waitUntilReady } from './ready.ts'
 import { addSnapshot, formatSnapshotProblems } from './snapshot.ts'
 import { hangingIndent, printError } from './terminal.ts'
+import { getToolCallLimits } from './toolCall.ts'
 
 /** Options that select the cluster or snapshot for a command. */
 export interface SourceOptions extends GlobalOptions {
@@ -62,7 +63,7 @@ export async function withEngine<T>(
   signal: AbortSignal,
   run: (engine: Engine) => Promise<T>,
 ): Promise<T> {
-  const engine = await startEngine({ useTerminal: true, kubeconfig, impersonate })
+  const engine = await startEngine({ useTerminal: true, kubeconfig, impersonate, ...getToolCallLimits() })
   try {
     return await raceWithAbort(run(engine), signal)
   } finally {

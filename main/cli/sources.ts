@@ -54,7 +54,7 @@ export function withSources<T>(
   })
 }
 
-async function resolveEntries(
+export async function resolveEntries(
   engine: Engine,
   options: SourcesOptions,
   minCount: number,

@@ -1,6 +1,6 @@
 /** Finds, reads and runs policy test suites. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve, sep } from 'node:path'
 import { getBuiltInResources, getBuiltInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import type { RegoResult } from '#shared/admission/engines/model.ts'
@@ -19,6 +19,7 @@ import {
   type Validation,
 } from '#shared/policy/tests/suite.ts'
 import { UsageError } from './exit.ts'
+import { getToolCallLimits } from './toolCall.ts'
 
 export interface Diagnostic {
   readonly file: string
@@ -122,6 +123,9 @@ function createLoader(suiteFile: string): (file: string, path: SuiteError['path'
     if (/^https?:\/\//.test(file))
       throw new SuiteError(path, `Cannot read ${file}: Gatehouse does not download URLs.`)
     const fullPath = resolve(dirname(suiteFile), file)
+    // In a tool call, the working folder holds the caller's files and nothing else.
+    if (getToolCallLimits() && !`${fullPath}${sep}`.startsWith(`${process.cwd()}${sep}`))
+      throw new SuiteError(path, `Cannot read ${file}: it is not one of the given files.`)
     try {
       const names = statSync(fullPath).isDirectory()
         ? readdirSync(fullPath)

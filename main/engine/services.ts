@@ -10,6 +10,7 @@ import {
   createPluginPathLoader,
   type OwnedSession,
   openSession,
+  type RequestLimit,
   type SessionTarget,
   SignIns,
 } from '#main/cluster/session/index.ts'
@@ -41,6 +42,8 @@ export interface EngineOptions {
   readonly impersonate?: ImpersonationOverride | undefined
   /** Exec plugins use this process's terminal instead of the window. */
   readonly useTerminal?: boolean
+  /** For `gatehouse mcp`. Also discards the messages of exec plugins, which can contain credentials. */
+  readonly requestLimit?: RequestLimit
   /** If the sample cluster is the only context, start it early, while the window loads. */
   readonly preloadSample?: boolean
   /** Records the timeline of open contexts. Otherwise, recording starts when a timeline is requested. */
@@ -92,10 +95,10 @@ export async function createServices(options: EngineOptions) {
   })
   const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
   if (options.preloadSample && kubeconfig.list.get().contexts.length === 1) sample.preload()
-  const signIns = new SignIns(options.useTerminal)
+  const signIns = new SignIns(options.useTerminal, options.requestLimit !== undefined)
   const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
   const base = { settings, kubeconfig, snapshots, env, diagnostics, watches, sample, signIns }
-  const contextDeps = createContextDeps(base)
+  const contextDeps = createContextDeps(base, options.requestLimit)
   const contexts: Contexts = new Contexts(contextDeps)
   const paths = { folder, home, settingsFile, logFile }
   return {
@@ -134,7 +137,7 @@ interface ContextServices {
 }
 
 /** Dependencies for resolving a context's target and opening its session. */
-function createContextDeps(services: ContextServices) {
+function createContextDeps(services: ContextServices, requestLimit: RequestLimit | undefined) {
   const { settings, env, kubeconfig, diagnostics, snapshots, watches, sample, signIns } = services
   const { log, recorder, secrets } = diagnostics
   const pluginPath = createPluginPathLoader(env, clock)
@@ -149,6 +152,7 @@ function createContextDeps(services: ContextServices) {
   const open = (entry: ContextEntry, target: SessionTarget): OwnedSession =>
     openSession({
       ...sessionOptions,
+      requestLimit,
       entry,
       target,
       aliases: () => kubeconfig.aliasesOf(entry.id),

@@ -1,34 +1,21 @@
 import { escapeHidden } from '#shared/kube/index.ts'
-import {
-  type CheckReport,
-  type CheckResult,
-  formatResultObject,
-  sortByLevel,
-  summarizeResults,
-} from './results.ts'
+import { type CheckReport, type CheckResult, formatResultObject, summarize } from './results.ts'
 
-/**
- * Formats a report as GitHub Actions workflow commands. GitHub shows only the first ten annotations of each
- * level, so the summary and the gaps come first.
- */
+/** Formats GitHub Actions workflow commands. Gaps come first, because GitHub shows only ten of each level. */
 export function formatAnnotations(report: CheckReport): string {
+  const { summary, results, gaps, skipped, assumptions } = summarize(report)
   return [
-    formatCommand('notice', { title: 'Gatehouse' }, summarizeResults(report)),
-    ...report.gaps.map(gap => formatCommand('warning', { title: 'Incomplete' }, gap)),
-    ...sortByLevel(report.results).map(formatResult),
-    ...report.skipped.map(text => formatCommand('notice', { title: 'Not checked' }, text)),
-    ...report.assumptions.map(text => formatCommand('notice', { title: 'Assumption' }, text)),
+    formatCommand('notice', { title: 'Gatehouse' }, [summary, ...assumptions].join('\n')),
+    ...gaps.map(text => formatCommand('warning', { title: 'Incomplete' }, text)),
+    ...results.map(formatResult),
+    ...skipped.map(text => formatCommand('notice', { title: 'Not checked' }, text)),
   ].join('')
 }
 
-function formatResult({ level, label, rule, message, locations: [first] }: CheckResult): string {
-  const position = first?.position && { file: first.position.file, line: String(first.position.line) }
-  const text = first ? `${formatResultObject(first.object)}: ${message}` : message
-  return formatCommand(
-    level === 'note' ? 'notice' : level,
-    { ...position, title: `${label} (${rule.id})` },
-    text,
-  )
+function formatResult({ level, label, rule, message, object, position }: CheckResult): string {
+  const location = position && { file: position.file, line: String(position.line) }
+  const text = `${formatResultObject(object)}: ${message}`
+  return formatCommand(level === 'note' ? 'notice' : level, { ...location, title: `${label}: ${rule}` }, text)
 }
 
 /** The escapes are those of actions/toolkit, packages/core/src/command.ts. */

@@ -1,6 +1,9 @@
 /** The results of a check, in a form that the SARIF, Markdown and GitHub writers share. */
 
-export type ResultLevel = 'error' | 'warning' | 'note'
+/** Most severe first. */
+export const resultLevels = ['error', 'warning', 'note'] as const
+
+export type ResultLevel = (typeof resultLevels)[number]
 
 export interface ResultObject {
   readonly apiVersion: string
@@ -24,23 +27,16 @@ export interface ResultLocation {
   readonly position?: FilePosition | undefined
 }
 
-export interface CheckResult {
-  readonly rule: { readonly id: string; readonly help?: RuleHelp }
+export interface CheckResult extends ResultLocation {
+  readonly rule: string
+  readonly ruleHelp?: Readonly<Record<'title' | 'description' | 'fix', string> & { level: ResultLevel }>
   readonly level: ResultLevel
   /** A short status, such as `Denied` or `Unknown`. */
   readonly label: string
   readonly message: string
-  /** Never empty. The first location is the one to change. */
-  readonly locations: readonly ResultLocation[]
+  readonly related?: readonly ResultLocation[]
   /** Additional fields of the SARIF result. */
   readonly sarif?: object
-}
-
-interface RuleHelp {
-  readonly title: string
-  readonly description: string
-  readonly fix: string
-  readonly level: ResultLevel
 }
 
 export interface CheckReport {
@@ -58,19 +54,13 @@ export function formatResultObject({ kind, namespace, name }: Omit<ResultObject,
   return `${kind} ${namespace && `${namespace}/`}${name}`.trim()
 }
 
-/** The summary with a count for each label, so that a shortened list hides no kind of result. */
-export function summarizeResults({ summary, results, gaps, skipped }: CheckReport): string {
-  const groups = Map.groupBy(sortByLevel(results), ({ label }) => label)
-  const counts = [...groups].map(([label, members]) => `${label}: ${members.length}`)
-  const caveats = [
-    ...(gaps.length > 0 ? ['Incomplete'] : []),
-    ...(skipped.length > 0 ? ['Some checks skipped'] : []),
-  ]
-  return [summary, ...counts, ...caveats].join(' · ')
-}
-
-const levels: readonly ResultLevel[] = ['error', 'warning', 'note']
-
-export function sortByLevel(results: readonly CheckResult[]): readonly CheckResult[] {
-  return results.toSorted((a, b) => levels.indexOf(a.level) - levels.indexOf(b.level))
+/** Puts errors first, and counts each label in the summary, so that a shortened list hides no kind of result. */
+export function summarize(report: CheckReport): CheckReport {
+  const results = resultLevels.flatMap(level => report.results.filter(result => result.level === level))
+  const parts = [report.summary]
+  for (const [label, { length }] of Map.groupBy(results, ({ label }) => label))
+    parts.push(`${label}: ${length}`)
+  if (report.gaps.length > 0) parts.push('Incomplete')
+  if (report.skipped.length > 0) parts.push('Some checks skipped')
+  return { ...report, results, summary: parts.join(' · ') }
 }

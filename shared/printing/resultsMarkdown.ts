@@ -1,70 +1,41 @@
 import { pluralize, truncate } from '#shared/text/index.ts'
 import { escapeMarkdown, markdownTable } from './markdown.ts'
-import {
-  type CheckReport,
-  type CheckResult,
-  formatResultObject,
-  sortByLevel,
-  summarizeResults,
-} from './results.ts'
+import { type CheckReport, type CheckResult, formatResultObject, summarize } from './results.ts'
 
 /** One table and three lists of these sizes fit into a GitHub comment, which holds 65,536 characters. */
 const maxTableLength = 45_000
 const maxListLength = 6000
 const maxTextLength = 1000
+const header = ['Result', 'Object', 'Rule', 'Message', 'File']
 
 /** Formats a report for a job summary or a pull request comment. */
 export function formatResultsMarkdown(report: CheckReport): string {
-  const rows = takeFitting(sortByLevel(report.results).map(toRow), maxTableLength)
+  const { summary, results, gaps, skipped, assumptions } = summarize(report)
+  const table = markdownTable([header, ...results.map(toRow)]).trimEnd()
   const blocks = [
-    `### ${escapeMarkdown(summarizeResults(report))}`,
-    ...formatList('Incomplete', report.gaps),
-    ...(rows.length === 0
-      ? []
-      : [markdownTable([['Result', 'Object', 'Rule', 'Message', 'File'], ...rows]).trimEnd()]),
-    ...formatOverflow(report.results.length - rows.length),
-    ...formatList('Not checked', report.skipped),
-    ...formatList('Assumptions', report.assumptions),
+    `### ${escapeMarkdown(summary)}`,
+    formatList('Incomplete', gaps),
+    results.length === 0 ? '' : limitLines(table, maxTableLength),
+    formatList('Not checked', skipped),
+    formatList('Assumptions', assumptions),
   ]
-  return `${blocks.join('\n\n')}\n`
+  return `${blocks.filter(Boolean).join('\n\n')}\n`
 }
 
-function toRow({ label, rule, message, locations: [first] }: CheckResult): readonly string[] {
-  const file = first?.position ? `${first.position.file}:${first.position.line}` : ''
-  return [
-    label,
-    first ? formatResultObject(first.object) : '',
-    rule.id,
-    truncate(message, maxTextLength),
-    file,
-  ]
+function toRow({ label, rule, message, object, position }: CheckResult): readonly string[] {
+  const file = position ? `${position.file}:${position.line}` : ''
+  return [label, formatResultObject(object), rule, truncate(message, maxTextLength), file]
 }
 
-function formatList(title: string, texts: readonly string[]): readonly string[] {
-  if (texts.length === 0) return []
-  const rows = takeFitting(
-    texts.map(text => [truncate(text, maxTextLength)]),
-    maxListLength,
-  )
-  const items = rows.map(([text = '']) => `- ${escapeMarkdown(text)}`)
-  return [`**${title}**`, items.join('\n'), ...formatOverflow(texts.length - rows.length)]
+function formatList(title: string, texts: readonly string[]): string {
+  const items = texts.map(text => `- ${escapeMarkdown(truncate(text, maxTextLength))}`)
+  return items.length === 0 ? '' : limitLines([`**${title}**`, '', ...items].join('\n'), maxListLength)
 }
 
-function formatOverflow(count: number): readonly string[] {
-  return count === 0
-    ? []
-    : [`${pluralize(count, 'more entry', 'more entries')} not shown. Use \`-o json\` to see all.`]
-}
-
-/** The leading rows that fit after escaping. */
-function takeFitting(
-  rows: readonly (readonly string[])[],
-  maxLength: number,
-): readonly (readonly string[])[] {
-  let length = 0
-  const end = rows.findIndex(cells => {
-    length += `| ${cells.map(escapeMarkdown).join(' | ')} |\n`.length
-    return length > maxLength
-  })
-  return end === -1 ? rows : rows.slice(0, end)
+/** Keeps the whole lines that fit, and says how many do not. */
+function limitLines(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text
+  const end = text.lastIndexOf('\n', maxLength)
+  const omitted = pluralize(text.slice(end + 1).split('\n').length, 'more line')
+  return `${text.slice(0, end)}\n\n${omitted} not shown. Use \`-o json\` to see all.`
 }

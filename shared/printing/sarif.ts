@@ -3,8 +3,8 @@ import { type CheckReport, type CheckResult, formatResultObject, type ResultLoca
 /** Formats a report as a SARIF (Static Analysis Results Interchange Format) 2.1.0 log. */
 export function formatSarif(report: CheckReport, toolVersion: string): string {
   const { results, gaps, skipped, assumptions } = report
-  const rules = [...new Map(results.map(({ rule }) => [rule.id, rule])).values()]
-  const ruleIndexes = new Map(rules.map(({ id }, index) => [id, index]))
+  const rules = [...new Map(results.map(result => [result.rule, result])).values()]
+  const ruleIndexes = new Map(rules.map(({ rule }, index) => [rule, index]))
   const toNotifications = (level: 'warning' | 'note', texts: readonly string[]): readonly object[] =>
     texts.map(text => ({ level, message: toMessage(text) }))
   const run = {
@@ -18,13 +18,13 @@ export function formatSarif(report: CheckReport, toolVersion: string): string {
         ],
       },
     ],
-    results: results.map(result => toResult(result, ruleIndexes.get(result.rule.id))),
+    results: results.map(result => toResult(result, ruleIndexes.get(result.rule))),
   }
   const log = { $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] }
   return `${JSON.stringify(log, null, 2)}\n`
 }
 
-function toRule({ id, help }: CheckResult['rule']): object {
+function toRule({ rule: id, ruleHelp: help }: CheckResult): object {
   if (help === undefined) return { id, name: id }
   return {
     id,
@@ -36,18 +36,12 @@ function toRule({ id, help }: CheckResult['rule']): object {
   }
 }
 
-function toResult({ rule, level, message, locations, sarif }: CheckResult, ruleIndex?: number): object {
-  const [first] = locations
+function toResult(result: CheckResult, ruleIndex: number | undefined): object {
+  const { rule, level, message, object, position, related = [], sarif } = result
   // GitHub does not show logical locations, so nothing else would identify the object.
-  const text = first?.position?.isIndirect ? `${formatResultObject(first.object)}: ${message}` : message
-  return {
-    ruleId: rule.id,
-    ruleIndex,
-    level,
-    message: toMessage(text),
-    locations: locations.map(toLocation),
-    ...sarif,
-  }
+  const text = position?.isIndirect ? `${formatResultObject(object)}: ${message}` : message
+  const locations = [result, ...related].map(toLocation)
+  return { ruleId: rule, ruleIndex, level, message: toMessage(text), locations, ...sarif }
 }
 
 /** GitHub rejects a location without a file, so an object that has none gets a virtual path. */

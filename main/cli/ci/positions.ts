@@ -1,17 +1,20 @@
 /** Finds the file and line of an object. docs/ci.md has the rules. */
-import { statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
-import { locateServerField } from '#shared/manifest/pathRange.ts'
+import { findPathRange, locateServerField } from '#shared/manifest/pathRange.ts'
 import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
 import type { InputObject } from '../input.ts'
 
 export type Locate = (object: ResultObject) => FilePosition | undefined
 
-const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true
+const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
+
+const isFile = (path: string): boolean =>
+  !path.startsWith('/dev/') && existsSync(path) && statSync(path).isFile()
 
 const toRelativePath = (path: string): string => relative('.', path).replaceAll(sep, '/')
 
@@ -24,23 +27,19 @@ function locateFile(paths: readonly string[]): FilePosition | undefined {
 /** The line of the field, of its closest parent that exists, or of the object. */
 export function locateInput(input: InputObject, field = ''): FilePosition | undefined {
   const { source, document, path, line } = input
-  if (source.kustomization !== undefined) {
-    const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
-    return locateFile(names.map(name => join(source.kustomization ?? '', name)))
-  }
-  if (!isFile(source.file)) return locateFile(listHelmTemplates(input))
-  return {
-    file: toRelativePath(source.file),
-    line: locateServerField(source.text, document, path, field)?.line ?? line,
-  }
+  const { file, text, kustomization } = source
+  if (kustomization !== undefined)
+    return locateFile(kustomizationNames.map(name => join(kustomization, name)))
+  if (!isFile(file)) return locateFile(listHelmTemplates(input))
+  return { file: toRelativePath(file), line: locateServerField(text, document, path, field)?.line ?? line }
 }
 
 /** Helm starts each document with `# Source: CHART/templates/FILE`, but does not say where the chart is. */
-function listHelmTemplates({ source, line }: InputObject): readonly string[] {
-  const comment = source.text.split('\n', line).findLast(text => /^(---|# Source: )/.test(text)) ?? ''
-  const [, chart, template] =
-    /^# Source: ([\w.-]{1,100})\/((?:[\w-]{1,100}\/){1,9}[\w.-]{1,100})\r?$/.exec(comment) ?? []
-  return chart && template ? [join(chart, template), join('charts', chart, template), template] : []
+function listHelmTemplates({ source: { text }, document }: InputObject): readonly string[] {
+  const start = findPathRange(text, document, [])?.from ?? 0
+  const comments = text.slice(text.lastIndexOf('\n---', start) + 1, start)
+  const [, chart, template] = /^# Source: (\w[\w.-]*)((?:\/\w[\w.-]*)+)$/m.exec(comments) ?? []
+  return chart && template ? [chart, join('charts', chart), '.'].map(folder => join(folder, template)) : []
 }
 
 /** The objects of the files that can be parsed. */
@@ -55,12 +54,11 @@ export function listObjects(files: readonly ManifestFile[]): readonly InputObjec
 export function indexObjects(inputs: readonly InputObject[]): Locate {
   const byName = Map.groupBy(inputs, ({ object }) => `${object.kind}/${textAt(object, 'metadata', 'name')}`)
   const namespaceOf = ({ object }: InputObject): string => textAt(object, 'metadata', 'namespace')
+  const groupOf = (apiVersion: string): string => parseApiVersion(apiVersion).group
   const positions = new Map<string, FilePosition | undefined>()
   const find: Locate = ({ apiVersion, kind, namespace, name, field }) => {
     const candidates = (byName.get(`${kind}/${name}`) ?? []).filter(
-      ({ object }) =>
-        apiVersion === '' ||
-        parseApiVersion(textAt(object, 'apiVersion')).group === parseApiVersion(apiVersion).group,
+      ({ object }) => apiVersion === '' || groupOf(textAt(object, 'apiVersion')) === groupOf(apiVersion),
     )
     const input =
       candidates.findLast(candidate => namespaceOf(candidate) === namespace) ??

@@ -5,6 +5,7 @@
 export { type ConsentedRequest, createConsent } from './consent.ts'
 export { createPluginPathLoader, loadShellEnvironment } from './loginShell.ts'
 export { raceWithAbort } from './raceWithAbort.ts'
+export type { RequestLimit } from './requestLimit.ts'
 export { parseJson } from './response.ts'
 export { formatQuery } from './send.ts'
 export { openSession } from './session.ts'

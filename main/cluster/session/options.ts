@@ -3,6 +3,7 @@ import type { RequestRecorder } from '#main/platform/diagnostics/requestRecorder
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
+import type { RequestLimit } from './requestLimit.ts'
 import type { SignIns } from './signIns.ts'
 import type { ApiRequest, SessionTarget } from './types.ts'
 
@@ -19,6 +20,8 @@ export interface SessionOptions {
   readonly env: Readonly<Record<string, string | undefined>>
   /** The fallback PATH for exec plugins. Defaults to the login shell's. */
   readonly pluginPath?: () => Promise<string>
+  /** Also makes the context read-only. */
+  readonly requestLimit?: RequestLimit | undefined
   /** Runs exec plugins. */
   readonly signIns?: SignIns
   /** Records requests, certificates and credentials for diagnostics and log redaction. */

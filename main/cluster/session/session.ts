@@ -12,6 +12,7 @@ import type { SessionOptions } from './options.ts'
 import { isReachable, readUserName, readVersion } from './probe.ts'
 import { raceWithAbort } from './raceWithAbort.ts'
 import { isReadOnly } from './readOnly.ts'
+import { assertWithinLimit } from './requestLimit.ts'
 import { flattenHeaders, isUnexpectedHtml, readLimitedText, toResponse, webPageError } from './response.ts'
 import { getRetryDelayMs, waitToRetry } from './retry.ts'
 import { isSafeToRetry, send } from './send.ts'
@@ -127,6 +128,7 @@ class Session implements OwnedSession {
   }
 
   async request(request: ApiRequest): Promise<ApiResponse> {
+    assertWithinLimit(request, this.#options.requestLimit)
     assertProxyAllowed(
       request,
       this.isReadOnly,

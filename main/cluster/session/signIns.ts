@@ -24,10 +24,12 @@ export class SignIns {
   readonly running = new Observable<readonly RunningSignIn[]>([])
   readonly #controls = new Map<number, { send(line: string): void; cancel(): void }>()
   readonly #usesTerminal: boolean
+  readonly #hideOutput: boolean
   #terminalQueue: Promise<unknown> = Promise.resolve()
   #nextId = 1
 
-  constructor(usesTerminal = false) {
+  constructor(usesTerminal = false, hideOutput = false) {
+    this.#hideOutput = hideOutput
     this.#usesTerminal = usesTerminal
   }
 
@@ -95,7 +97,7 @@ export class SignIns {
         ...plugin,
         shareTerminal: true,
         stdin: plugin.isInteractive ? 'inherit' : 'ignore',
-        stderr: isatty(2) ? 'inherit' : writeMasked,
+        stderr: this.#hideOutput ? 'ignore' : isatty(2) ? 'inherit' : writeMasked,
       }),
     )
     // Two plugins must not read the same terminal at once.

@@ -7,7 +7,7 @@ import { posix, win32 } from 'node:path'
 export const cliArguments: readonly string[] = [
   ...['apply', 'audit', 'check-upgrade', 'contexts', 'diff', 'drift', 'explain', 'findings', 'get'],
   ...['health', 'help', 'network', 'problems', 'report', 'search', 'serve', 'test', 'timeline', 'trace'],
-  ...['tree', 'who-can', 'why', '--help', '-h', '--version', '-V'],
+  ...['mcp', 'tree', 'who-can', 'why', '--help', '-h', '--version', '-V'],
 ]
 
 export interface InstalledApp {

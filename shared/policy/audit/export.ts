@@ -137,11 +137,12 @@ export function toAuditCheckReport(
     const { kind, policy, object, message, effect, change, binding, engine, rule, source } = finding
     const { level, label } = effectStatuses[effect]
     return {
-      rule: { id: `${kind}/${policy}` },
+      rule: `${kind}/${policy}`,
       level: change !== 'gone' && (engine === undefined || countEngines) ? level : 'note',
       label: `${label}${changeSuffixes[change ?? 'same']}`,
       message,
-      locations: [{ object, position: locate?.(finding) }],
+      object,
+      position: locate?.(finding),
       sarif: {
         baselineState: change && baselineStates[change],
         properties: { effect, binding, engine, rule, source },

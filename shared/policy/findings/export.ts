@@ -79,20 +79,19 @@ export function toFindingsCheckReport(
   const { findings, omitted, notes } = view
   const results = findings.map((finding): CheckResult => {
     const { title, description, impact, fix, severity } = checkTexts[finding.id]
-    const help = {
-      title,
-      description: `${description} ${impact}`,
-      fix,
-      level: severityStatuses[severity].level,
-    }
+    const [first, ...related] = finding.objects.map(({ kind, ref: { resource, namespace, name }, field }) => {
+      const object = { apiVersion: apiVersionOf(resource), kind, namespace, name, field }
+      return { object, position: locate(object) }
+    })
+    if (first === undefined) throw new Error(`the finding ${finding.key} has no object`)
+    const { level } = severityStatuses[severity]
     return {
-      rule: { id: finding.id, help },
+      ...first,
       ...severityStatuses[finding.severity],
+      rule: finding.id,
+      ruleHelp: { title, description: `${description} ${impact}`, fix, level },
       message: `${finding.title}. ${finding.evidence.join(' ')}`,
-      locations: finding.objects.map(({ kind, ref: { resource, namespace, name }, field }) => {
-        const object = { apiVersion: apiVersionOf(resource), kind, namespace, name, field }
-        return { object, position: locate(object) }
-      }),
+      related,
       sarif: {
         partialFingerprints: { gatehouseKey: finding.key },
         properties: { severity: finding.severity, fix: finding.fix.description, docs: finding.docs },

@@ -9,6 +9,7 @@ export const exemptCommands: Readonly<Record<string, string>> = {
   contexts: 'does not read a cluster',
   test: 'does not read a cluster',
   serve: 'covered by the stream probes',
+  mcp: 'returns the JSON of other commands, which have probes',
   drift: 'prints the drift.matrix stream, which has a probe',
   report: 'prints the report.build stream, which has a probe',
   timeline: 'prints the timeline.changes stream, which has a probe',
