@@ -1,7 +1,8 @@
 /** Says in a few words how two versions of an object differ. */
+
 import { type Change, compare, listChanges } from '#shared/diff/index.ts'
 import { at, type Fields, formatPath, isScalar, textAt } from '#shared/kube/index.ts'
-import { pluralize, truncate } from '#shared/text/index.ts'
+import { hashText, pluralize, truncate } from '#shared/text/index.ts'
 import { describeCrds, withExample } from './crds.ts'
 import { defaultOf } from './normalize.ts'
 import { contentOf, type Part } from './part.ts'
@@ -80,14 +81,4 @@ function formatValue(value: unknown): string | null {
   if (!items.every(isScalar)) return null
   const text = items.join('+') || 'empty'
   return text === truncate(text, maxValueLength) && !/\s/.test(text) ? text : null
-}
-
-/** Two FNV-1a hashes with different primes. It identifies a difference, and is not cryptographic. */
-export function hashText(text: string): string {
-  let [first, second] = [0x811c9dc5, 0x811c9dc5]
-  for (let index = 0; index < text.length; index++) {
-    first = Math.imul(first ^ text.charCodeAt(index), 0x01000193)
-    second = Math.imul(second ^ text.charCodeAt(index), 0x5bd1e995)
-  }
-  return [first, second].map(hash => (hash >>> 0).toString(16).padStart(8, '0')).join('')
 }

@@ -1,7 +1,7 @@
 import type { Steps } from '#shared/async/index.ts'
 import { apiVersionOf, type ContextId, compareNames, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { hashText } from '#shared/text/index.ts'
 import { type Comparison, getRowComparer } from './compare.ts'
-import { hashText } from './describe.ts'
 import { contentOf, type Part } from './part.ts'
 import type { Profile } from './profile.ts'
 import type { Subject } from './subject.ts'

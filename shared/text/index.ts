@@ -3,4 +3,12 @@ export { formatBytes } from './bytes.ts'
 export { nearestName } from './nearestName.ts'
 export { pluralize } from './pluralize.ts'
 export { quoteGo, shortEscapes } from './quoteGo.ts'
-export { decodeUrlPart, decodeUtf8, excerpt, formatHex, splitFilterTerms, truncate } from './text.ts'
+export {
+  decodeUrlPart,
+  decodeUtf8,
+  excerpt,
+  formatHex,
+  hashText,
+  splitFilterTerms,
+  truncate,
+} from './text.ts'

@@ -42,3 +42,13 @@ export function decodeUrlPart(text: string): string | null {
 export function splitFilterTerms(text: string): readonly string[] {
   return text.toLowerCase().split(/\s+/).filter(Boolean)
 }
+
+/** Two FNV-1a hashes with different primes. Not cryptographic. */
+export function hashText(text: string): string {
+  let [first, second] = [0x811c9dc5, 0x811c9dc5]
+  for (let index = 0; index < text.length; index++) {
+    first = Math.imul(first ^ text.charCodeAt(index), 0x01000193)
+    second = Math.imul(second ^ text.charCodeAt(index), 0x5bd1e995)
+  }
+  return [first, second].map(hash => (hash >>> 0).toString(16).padStart(8, '0')).join('')
+}

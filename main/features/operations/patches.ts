@@ -1,6 +1,6 @@
-import { withValue } from '#main/features/writes/plan/fields.ts'
 import type { PatchType } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
+import { withValue } from '#shared/diff/index.ts'
 import {
   at,
   type FieldPath,

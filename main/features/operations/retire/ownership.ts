@@ -1,7 +1,7 @@
-import { valueAt } from '#main/features/writes/plan/fields.ts'
 import { type FieldSet, fieldSetFromPaths, parseFieldSet } from '#shared/apiserver/apply/fieldSet.ts'
 import { unionFields, withFields } from '#shared/apiserver/apply/owners.ts'
 import { toFieldSet } from '#shared/apiserver/apply/walk.ts'
+import { valueAt } from '#shared/diff/index.ts'
 import {
   apiVersionOf,
   type FieldPath,

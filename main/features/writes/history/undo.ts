@@ -3,7 +3,7 @@ import { isClientSide, lastAppliedPath } from '#shared/apiserver/apply/kubectl.t
 import { predictUpdate } from '#shared/apiserver/apply/predict.ts'
 import { restoreManagers } from '#shared/apiserver/apply/restore.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
-import { type MergeResult, mergeThreeWay } from '#shared/diff/index.ts'
+import { type MergeResult, mergeThreeWay, withFieldFrom, withValue } from '#shared/diff/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import {
@@ -15,7 +15,6 @@ import {
   withoutManagedFields,
 } from '#shared/kube/index.ts'
 import { readLive } from '../plan/dryRun.ts'
-import { withFieldFrom, withValue } from '../plan/fields.ts'
 import { buildOwnershipPatch } from '../plan/ownership.ts'
 import type { PlanInput } from '../plan/plans.ts'
 import { prepareForRecreate } from '../plan/prepareForRecreate.ts'

@@ -3,6 +3,7 @@ import {
   compare,
   listChanges,
   type MergeSchema,
+  valueAt,
   withoutServerMetadata,
 } from '#shared/diff/index.ts'
 import type { AttributedChange, ChangeCause } from '#shared/ipc/index.ts'
@@ -18,7 +19,6 @@ import {
 } from '#shared/kube/index.ts'
 import type { AdmissionChange } from '../types.ts'
 import { formatValue } from './display.ts'
-import { valueAt } from './fields.ts'
 
 export interface AttributionOptions {
   /** The requested object, or null if the request specifies no fields. */

@@ -1,11 +1,11 @@
 import { kubectlManager, lastAppliedPath } from '#shared/apiserver/apply/kubectl.ts'
 import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
+import { parseServerPath, valueAt } from '#shared/diff/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { FieldConflict } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject, omitUndefined } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { formatValue } from './display.ts'
-import { parseServerPath, valueAt } from './fields.ts'
 import { appFieldManager } from './request.ts'
 
 /**

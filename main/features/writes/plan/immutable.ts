@@ -1,10 +1,9 @@
-import { compare, listChanges } from '#shared/diff/index.ts'
+import { compare, listChanges, parseServerPath, valueAt } from '#shared/diff/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { containsAll } from './changes.ts'
 import { formatValue } from './display.ts'
-import { parseServerPath, valueAt } from './fields.ts'
 
 type ImmutableChanges = PlanStep['immutableChanges']
 

@@ -1,4 +1,5 @@
 import { kubectlManager, lastAppliedPath, parseLastApplied } from '#shared/apiserver/apply/kubectl.ts'
+import { valueAt, withValue } from '#shared/diff/index.ts'
 import {
   formatPath,
   formatPointer,
@@ -9,7 +10,6 @@ import {
 } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { isEquivalent } from './changes.ts'
-import { valueAt, withValue } from './fields.ts'
 import { applyPatchType, jsonPatchType, serializeApplyBody } from './request.ts'
 import { concurrentChangeError } from './update.ts'
 

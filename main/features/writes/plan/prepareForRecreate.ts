@@ -1,6 +1,5 @@
-import { withoutServerFields } from '#shared/diff/index.ts'
+import { valueAt, withoutServerFields, withoutValue } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { valueAt, withoutValue } from './fields.ts'
 
 const deletionPaths = ['deletionTimestamp', 'deletionGracePeriodSeconds'].map(name => ['metadata', name])
 /** Generated from a Job's UID. The API server rejects them in a new Job. */

@@ -1,7 +1,14 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { formatQuery } from '#main/cluster/session/index.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
-import { applyChanges, type Change, compare, listChanges, type MergeSchema } from '#shared/diff/index.ts'
+import {
+  applyChanges,
+  type Change,
+  compare,
+  listChanges,
+  type MergeSchema,
+  valueAt,
+} from '#shared/diff/index.ts'
 import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { FieldConflict, PlanStep } from '#shared/ipc/index.ts'
 import { formatPath, isMapping, type Json, type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
@@ -18,7 +25,6 @@ import {
 } from './conflicts.ts'
 import { formatBody, isSecretRequest, redactObject } from './display.ts'
 import { type DryRunResult, isDryRunRejection, readIfAllowed, sendDryRun } from './dryRun.ts'
-import { valueAt } from './fields.ts'
 import { findImmutableChanges, parseImmutableErrors } from './immutable.ts'
 import { predictSecret, withoutOldSecretValues } from './lastApplied.ts'
 import { parseRequestBody, parseRequestPath } from './request.ts'

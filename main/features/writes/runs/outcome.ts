@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
+import { valueAt } from '#shared/diff/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { at, type FieldPath, type KubeObject } from '#shared/kube/index.ts'
-import { valueAt } from '../plan/fields.ts'
 import { parseRequestBody, parseRequestPath } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest } from '../types.ts'

@@ -8,7 +8,7 @@ import {
 } from '#shared/apiserver/apply/kubectl.ts'
 import { findRetainedFields, getAppliedFields, releaseFields } from '#shared/apiserver/apply/owners.ts'
 import { type ApplyConflict, predictApply } from '#shared/apiserver/apply/predict.ts'
-import { withoutServerFields } from '#shared/diff/index.ts'
+import { valueAt, withoutServerFields, withoutValue } from '#shared/diff/index.ts'
 import type { WriteMethod } from '#shared/ipc/index.ts'
 import {
   type FieldPath,
@@ -18,7 +18,6 @@ import {
   withoutManagedFields,
 } from '#shared/kube/index.ts'
 import { isOwnConflict } from '../plan/conflicts.ts'
-import { valueAt, withoutValue } from '../plan/fields.ts'
 import { buildOwnershipPatch } from '../plan/ownership.ts'
 import { appFieldManager, applyPatchType, jsonPatchType, serializeApplyBody } from '../plan/request.ts'
 import { buildUpdate } from '../plan/update.ts'

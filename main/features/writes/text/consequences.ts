@@ -1,9 +1,9 @@
+import { valueAt } from '#shared/diff/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { kindInfo, kindOf, podTemplatePath } from '#shared/kinds/index.ts'
 import { isMapping, type KubeObject, objectsAt } from '#shared/kube/index.ts'
 import { isEquivalent } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
-import { valueAt } from '../plan/fields.ts'
 import { parseRequestBody } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 

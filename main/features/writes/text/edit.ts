@@ -1,8 +1,7 @@
 import { buildApplyConfiguration, findUpdateConflicts } from '#shared/apiserver/apply/configuration.ts'
 import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
-import { type MergeSchema, mergeThreeWay, withoutServerFields } from '#shared/diff/index.ts'
+import { type MergeSchema, mergeThreeWay, withFieldFrom, withoutServerFields } from '#shared/diff/index.ts'
 import { type FieldPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
-import { withFieldFrom } from '../plan/fields.ts'
 
 export interface EditInput {
   /** The object as opened or last rebased. */

@@ -1,6 +1,6 @@
+import { valueAt } from '#shared/diff/index.ts'
 import { constraintGroup } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
-import { valueAt } from '../plan/fields.ts'
 import type { ResolvedKind } from './resolve.ts'
 
 export interface OrderedObject {

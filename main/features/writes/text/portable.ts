@@ -1,6 +1,5 @@
-import { withoutServerFields } from '#shared/diff/index.ts'
+import { valueAt, withoutServerFields, withoutValue, withValue } from '#shared/diff/index.ts'
 import { type FieldPath, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
-import { valueAt, withoutValue, withValue } from '../plan/fields.ts'
 
 export const conversionClientPath: readonly string[] = ['spec', 'conversion', 'webhook', 'clientConfig']
 

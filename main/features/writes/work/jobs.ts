@@ -6,6 +6,7 @@ import {
   type MergeSchema,
   mergeThreeWay,
   unknownSchema,
+  withFieldFrom,
 } from '#shared/diff/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { AttributedChange, KindSchema } from '#shared/ipc/index.ts'
@@ -13,7 +14,6 @@ import type { FieldPath, KubeObject } from '#shared/kube/index.ts'
 import { computeEdits } from '#shared/manifest/edits.ts'
 import { locateServerField } from '#shared/manifest/pathRange.ts'
 import { type AttributionOptions, attributeChanges } from '../plan/changes.ts'
-import { withFieldFrom } from '../plan/fields.ts'
 import { type ParsedDocuments, readDocuments } from '../text/documents.ts'
 import { computeEdit, type EditInput, type EditResult } from '../text/edit.ts'
 
