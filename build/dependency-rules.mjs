@@ -46,7 +46,7 @@ const layers = {
     'engines inventory',
     'health trace',
   ],
-  'shared/policy': ['audit', 'catalog', 'findings', 'authoring playground tests'],
+  'shared/policy': ['audit', 'catalog', 'findings', 'authoring playground rollout tests'],
 }
 
 const source = '^(main|renderer|preload|shared)/'

@@ -9,6 +9,7 @@ import {
   createAdmission,
   createAdmissionImpact,
   createBundleDecoder,
+  createRolloutHandlers,
   createTraceService,
   findAdmissionChanges,
   previewPods,
@@ -299,6 +300,7 @@ function createWriteServices(
     handlers: {
       ...writes.handlers,
       ...operationHandlers,
+      ...createRolloutHandlers(deps, writes),
       ...explorerHandlers,
       ...createCompareHandlers({ ...deps, writes, onInternalError: createErrorLogger(log, 'compare') }),
     },

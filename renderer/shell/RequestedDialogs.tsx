@@ -1,6 +1,7 @@
 import { Suspense } from 'react'
 import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationDialog.ts'
 import { closeReview, useReviewPlan } from '#renderer/components/panels/review.ts'
+import { useRolloutDialog } from '#renderer/components/panels/rollout.ts'
 import {
   closeStreamDialog,
   type StreamDialogRequest,
@@ -19,6 +20,9 @@ const OperationDialog = lazyNamed(
   async () => (await import('#renderer/features/operations/OperationDialog.tsx')).OperationDialog,
 )
 
+const loadAdmission = () => import('#renderer/features/admission/index.ts')
+const EnforceDialog = lazyNamed(async () => (await loadAdmission()).EnforceDialog)
+const ExceptionDialog = lazyNamed(async () => (await loadAdmission()).ExceptionDialog)
 const PlanReview = lazyNamed(async () => (await import('#renderer/features/writes/index.ts')).PlanReview)
 
 /** Dialogs that any view can open: Pod streams (such as exec or port forward), operations and plan review. */
@@ -26,11 +30,14 @@ export function RequestedDialogs() {
   const streamRequest = useStreamDialog()
   const plan = useReviewPlan()
   const operation = useOperationDialog()
+  const rollout = useRolloutDialog()
   return (
     <>
       <Suspense>{streamRequest && <StreamDialog request={streamRequest} />}</Suspense>
       <Suspense>{plan && <PlanReview key={plan.id} plan={plan} onClose={closeReview} />}</Suspense>
       <Suspense>{operation && <OperationDialog request={operation} onClose={closeOperation} />}</Suspense>
+      <Suspense>{rollout?.type === 'enforce' && <EnforceDialog {...rollout} />}</Suspense>
+      <Suspense>{rollout?.type === 'exempt' && <ExceptionDialog {...rollout} />}</Suspense>
     </>
   )
 }

@@ -2,6 +2,7 @@ import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import { copyLink } from '#renderer/components/panels/copyLink.ts'
 import { createPolicy } from '#renderer/components/panels/create.ts'
 import { openEditor } from '#renderer/components/panels/review.ts'
+import { showRollout } from '#renderer/components/panels/rollout.ts'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { openGroup, showAddDialog } from '#renderer/features/contexts/index.ts'
@@ -74,6 +75,8 @@ export function getActionItems(context: ContextId | null, showShortcuts: () => v
       action(`Create policy: ${template.title}`, [], () => createPolicy(context, template)),
     ),
     action('Test a draft policy', ['draft'], () => navigate(urlFor.audit(context, { draft: '' }))),
+    action('Enforce a policy…', ['deny', 'warn'], () => showRollout({ type: 'enforce', context })),
+    action('Add exception…', ['exempt'], () => showRollout({ type: 'exempt', context })),
     action('Explain a kind', ['schema', 'fields', 'explain'], () =>
       navigate(urlFor.explorer(context, { tab: 'schema' })),
     ),

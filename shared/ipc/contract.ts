@@ -22,6 +22,7 @@ import { overview } from './overview.ts'
 import { promotion } from './promotion.ts'
 import { report } from './report.ts'
 import { resources } from './resources.ts'
+import { rollout } from './rollout.ts'
 import { search } from './search.ts'
 import { settings } from './settings.ts'
 import { signIns } from './signIns.ts'
@@ -63,6 +64,7 @@ export const contract = {
   ...promotion,
   ...report,
   ...resources,
+  ...rollout,
   ...settings,
   ...snapshots,
   ...tables,

@@ -11,5 +11,6 @@ describeOnOneCluster({
   kinds: () => import('./kinds.suite.ts'),
   blockedIngress: () => import('./blockedIngress.suite.ts'),
   apis: () => import('./apis.suite.ts'),
+  rollout: () => import('./rollout/rollout.suite.ts'),
   policyTemplates: () => import('./policyTemplates.suite.ts'),
 })

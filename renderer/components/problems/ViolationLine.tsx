@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
-import { Age, Chip, type Tone } from '#renderer/components/ui/index.ts'
+import { showRollout, toExceptionSubject } from '#renderer/components/panels/rollout.ts'
+import { Age, Button, Chip, type Tone } from '#renderer/components/ui/index.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { formatAddress, urlFor } from '#renderer/routing/index.ts'
 import type { Discovery, Violation } from '#shared/ipc/index.ts'
@@ -67,14 +68,16 @@ interface ViolationLineProps {
   readonly violation: Violation
   /** Hides the policy or object name if the surrounding page already shows it. */
   readonly omit?: 'policy' | 'object'
+  readonly isMember?: boolean
 }
 
 /** Shows a violation with its full message and links to its policy and object. */
-export function ViolationLine({ context, violation, omit }: ViolationLineProps): ReactNode {
+export function ViolationLine({ context, violation, omit, isMember }: ViolationLineProps): ReactNode {
   const { effect, object, objects: objectCount, message, time, change, members, count = 0 } = violation
   const ref = resolveViolationRef(useDiscovery(context), object)
   const policyUrl = change === undefined ? getPolicyUrl(context, violation) : null
   const label = ruleLabel(violation)
+  const subject = isMember ? undefined : toExceptionSubject(violation)
   const objectLabel =
     objectCount === undefined
       ? [object.namespace, object.name].filter(Boolean).join('/')
@@ -100,6 +103,9 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
             </>
           ) : null}
         </span>
+        {subject && (
+          <Button onPress={() => showRollout({ type: 'exempt', context, subject })}>Add exception…</Button>
+        )}
       </div>
       {message}
       {members !== undefined && (
@@ -110,6 +116,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
               key={JSON.stringify(member)}
               context={context}
               omit="policy"
+              isMember
               violation={member.message === message ? { ...member, message: '' } : member}
             />
           ))}

@@ -21,6 +21,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { createAuditRequest, type ObjectAuditResult, toAuditedObject } from './auditor.ts'
+import { getOriginalName } from './copies.ts'
 import { admissionKindQuery } from './overlay.ts'
 import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
 
@@ -52,9 +53,9 @@ export function isEngineObject(object: KubeObject): boolean {
   return Object.values(policyEngines).some(engine => engine.ownsResource(info))
 }
 
-/** Returns the object's own name or, for a PolicyException, the names of the policies that it refers to. */
+/** Returns the names of the object and its original, or of the policies that a PolicyException refers to. */
 export function getAffectedPolicyNames(object: KubeObject): readonly string[] {
-  if (object.kind !== 'PolicyException') return [object.metadata.name]
+  if (object.kind !== 'PolicyException') return [object.metadata.name, getOriginalName(object)]
   return [
     ...listAt(object, 'spec', 'policyRefs').map(ref => textAt(ref, 'name')),
     ...listAt(object, 'spec', 'exceptions').map(item => textAt(item, 'policyName')),
@@ -90,6 +91,15 @@ function toRuleId(policy: EnginePolicy, check: EngineCheck, rule = check.rule.na
   }
 }
 
+/** Names a copy after its original, so that an object that moves between the two is not reported as changed. */
+function withOriginalNames(id: EngineRuleId, policy: EnginePolicy, { binding }: EngineCheck): EngineRuleId {
+  return {
+    ...id,
+    policy: getOriginalName(policy.object),
+    ...(binding && { binding: getOriginalName(binding.object) }),
+  }
+}
+
 const matchesOperation = ({ resources }: EngineCheck, operation: string): boolean =>
   resources.some(({ operations }) => operations.includes('*') || operations.includes(operation))
 
@@ -120,7 +130,9 @@ export class EngineAuditor {
     const ruleTypes = ['validate', 'verifyImages', ...(options.isComparison ? ['mutate'] : [])]
     for (const policy of state.policies)
       for (const check of policy.checks) {
-        const names = [policy.ref.name, check.binding?.ref.name ?? policy.ref.name]
+        const names = [policy, check.binding ?? policy].flatMap(({ object }) =>
+          getAffectedPolicyNames(object),
+        )
         if (this.#recordIfGenerated(policy, check) || !names.some(options.isSelected)) continue
         if (ruleTypes.includes(check.rule.type)) this.#checks.add(check)
         else if (options.isComparison)
@@ -174,7 +186,8 @@ export class EngineAuditor {
       for (const result of this.#evaluate(request)) {
         const { outcome, policy, check, ruleName, actions, uncertainty, field } = result
         if (outcome === 'notMatched' || outcome === 'skip') continue
-        const id = toRuleId(policy, check, policy.isDeprecated ? ruleName : '')
+        const ownId = toRuleId(policy, check, policy.isDeprecated ? ruleName : '')
+        const id = this.#options.isComparison ? withOriginalNames(ownId, policy, check) : ownId
         if (uncertainty !== undefined) this.#uncertainties.add(uncertainty)
         if (outcome !== 'notEvaluated') evaluations++
         if (result.isMatchUnknown !== true)

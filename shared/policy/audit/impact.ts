@@ -35,6 +35,8 @@ export interface ImpactGroup {
   readonly kinds: readonly { readonly kind: string; readonly resource: string; readonly count: number }[]
   /** The kinds of the directly affected objects, such as Pod when the owner is a Deployment. */
   readonly affectedKinds: readonly string[]
+  /** The number of affected top-level owners by namespace. */
+  readonly namespaces: Readonly<Record<string, number>>
   /** True if some owners are affected only through the objects that they own. */
   readonly isIndirect: boolean
   readonly causes: readonly Readonly<Cause>[]
@@ -144,6 +146,7 @@ interface GroupTotals {
   /** Maps each owner to the policies and webhooks for which it has already been counted. */
   readonly owners: Map<string, readonly string[]>
   readonly affectedKinds: Set<string>
+  readonly namespaces: Map<string, number>
   isIndirect: boolean
 }
 
@@ -168,6 +171,7 @@ export class ImpactAggregator {
         causes: new Map(),
         owners: new Map(),
         affectedKinds: new Set(),
+        namespaces: new Map(),
         isIndirect: false,
       }
       this.#byType.set(type, totals)
@@ -177,6 +181,7 @@ export class ImpactAggregator {
       totals.affectedKinds.add(affectedKind)
       if (sources.length === 0) {
         totals.kinds.set(kind, { kind, resource, count: (totals.kinds.get(kind)?.count ?? 0) + 1 })
+        totals.namespaces.set(namespace, (totals.namespaces.get(namespace) ?? 0) + 1)
         totals.isIndirect ||= affectedKind !== kind
       }
       for (const [key, { source, message }] of new Map(newItems.map(item => [JSON.stringify(item), item]))) {
@@ -190,8 +195,9 @@ export class ImpactAggregator {
 
   groups(): readonly ImpactGroup[] {
     const byCount = (a: { count: number }, b: { count: number }): number => b.count - a.count
-    return [...this.#byType].map(([type, { kinds, causes, affectedKinds, isIndirect }]) => ({
+    return [...this.#byType].map(([type, { kinds, causes, affectedKinds, namespaces, isIndirect }]) => ({
       type,
+      namespaces: Object.fromEntries(namespaces),
       isIndirect,
       affectedKinds: [...affectedKinds],
       kinds: [...kinds.values()].sort(byCount),

@@ -31,7 +31,7 @@ export function getToolWarnings(planned: PlannedStep): readonly string[] {
   ]
 }
 
-function getManagedByWarnings(
+export function getManagedByWarnings(
   { tool, kind, name }: ManagedBy,
   isDeletion: boolean,
   conflicts: readonly string[],

@@ -1,5 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
+import { showRollout } from '#renderer/components/panels/rollout.ts'
 import { Banner, Button, DefinitionList, ScrollRegion, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
@@ -9,7 +10,9 @@ import { type AdmissionQuery, navigate, urlFor } from '#renderer/routing/index.t
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import { toResource } from '#shared/kube/index.ts'
+import { actionsOf } from '#shared/policy/catalog/catalog.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { hasRollout, toRolloutPolicy } from '#shared/policy/rollout/types.ts'
 import detailStyles from '../detail/Detail.module.css'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { getExampleRequests } from '../trace/ruleRequests.ts'
@@ -66,7 +69,7 @@ export function PolicyDetail({
   const traceLinks = <RequestLinks context={context} rules={policy.resourceRules} />
   return (
     <>
-      <Header context={context} policy={policy} />
+      <Header context={context} policy={policy} constraint={constraint} />
       <ScrollRegion ref={scroller} className={styles.scroller} aria-label="Policy details">
         {problems.map(({ key, title, detail, ...finding }) => (
           <Banner key={key} tone={toneOfFinding(finding)}>
@@ -123,7 +126,9 @@ function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' |
   ))
 }
 
-function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
+type HeaderProps = Pick<PolicyDetailProps, 'context' | 'policy' | 'constraint'>
+
+function Header({ context, policy, constraint }: HeaderProps): ReactNode {
   const { id, name, kind, ref, supportedTools, resourceRules } = policy
   const canEdit = useCanWrite(context, ref, ['patch', 'update'])
   const [request] = getExampleRequests(resourceRules, useDiscovery(context), 1)
@@ -137,6 +142,8 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
   }
   const openPlayground = () =>
     navigate(urlFor.playground(context, { type: 'policy', text: '', from: id }, query))
+  const canEnforce = hasRollout(kind) && actionsOf(policy).some(action => /Deny|Warn|Audit/.test(action))
+  const enforce = () => showRollout({ type: 'enforce', context, policy: toRolloutPolicy(policy, constraint) })
   return (
     <div className={styles.header}>
       <h2 className={styles.name}>
@@ -144,6 +151,7 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
       </h2>
       <span className="truncated hint-text grow">{kind}</span>
       {supportedTools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}
+      {canEnforce && <Button onPress={enforce}>Enforce…</Button>}
       {ref !== null && <TryInClusterButton context={context} object={ref} />}
       {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
     </div>

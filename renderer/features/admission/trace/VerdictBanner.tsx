@@ -1,8 +1,10 @@
 import { Fragment } from 'react'
-import { StatusIcon } from '#renderer/components/ui/index.ts'
+import { showRollout } from '#renderer/components/panels/rollout.ts'
+import { Button, StatusIcon } from '#renderer/components/ui/index.ts'
 import { formatOriginType, getStepCause } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { formatGaps } from '../gaps.ts'
+import { toTraceSubject } from '../rollout/traceSubject.ts'
 import { formatWebhookCalls } from './dryRunSummary.ts'
 import { StepName } from './StepName.tsx'
 import { isPolicyOrWebhook, oneLineReason } from './steps.ts'
@@ -36,6 +38,8 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
       <StepName step={step} links={links} />
     </Fragment>
   ))
+  const subject = cause && request.trace ? toTraceSubject(request.trace, cause, links.namespace) : undefined
+  const addException = () => showRollout({ type: 'exempt', context: links.context, subject })
   const moreText =
     dependencies.length > maxDependencies ? ` and ${dependencies.length - maxDependencies} more` : ''
   return (
@@ -45,6 +49,11 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
         {verdict.headline}
       </h2>
       {cause !== undefined && <Cause step={cause} links={links} />}
+      {subject && (
+        <p>
+          <Button onPress={addException}>Add exception…</Button>
+        </p>
+      )}
       {cause === undefined && message !== undefined && <p className={styles.cause}>{message}</p>}
       {dependencyNames.length > 0 && (
         <p className="note-text">

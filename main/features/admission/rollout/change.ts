@@ -1,0 +1,54 @@
+import type { EngineObjects } from '#shared/admission/engines/model.ts'
+import { appError } from '#shared/errors/index.ts'
+import type { ExemptRequest, RolloutRequest } from '#shared/ipc/index.ts'
+import { mainOwner } from '#shared/kinds/index.ts'
+import { fieldsOf, findObject, parseApiVersion } from '#shared/kube/index.ts'
+import { isWorkloadKind, ownerDepth } from '#shared/policy/audit/owners.ts'
+import { describeExemption } from '#shared/policy/rollout/objects.ts'
+import { createRollout } from '#shared/policy/rollout/rollout.ts'
+import type { Exemption, RolloutChange } from '#shared/policy/rollout/types.ts'
+import { pluralize } from '#shared/text/index.ts'
+
+export type TitledChange = RolloutChange & { readonly title: string }
+
+export function buildChange({ policy, change }: RolloutRequest, source: EngineObjects): TitledChange {
+  const rollout = createRollout(policy, source)
+  const name = rollout.names[0] ?? policy.name
+  if (change.type === 'setAction')
+    return { changes: rollout.setAction(change.action), title: `Set ${name} to ${change.action}` }
+  if (change.type === 'denyIn') {
+    const title = `Enforce ${name} in ${pluralize(change.namespaces.length, 'namespace')}`
+    const isOwnNamespace = change.namespaces.includes(policy.namespace) && policy.namespace !== ''
+    return { title, changes: isOwnNamespace ? rollout.setAction('Deny') : rollout.denyIn(change.namespaces) }
+  }
+  const exemption = toExemption(change, source)
+  return { ...rollout.exempt(exemption), title: `Exempt ${describeExemption(exemption)} from ${name}` }
+}
+
+/** Follows the controllers of Pods, ReplicaSets and Jobs, as the Violations table does. */
+function toExemption({ manifest, object, ...request }: ExemptRequest, source: EngineObjects): Exemption {
+  const { apiVersion, kind, name } = object
+  // Older versions of Gatekeeper report no API version.
+  const info = source.servedApis.resources.find(
+    item => item.kind === kind && (apiVersion === '' || item.group === parseApiVersion(apiVersion).group),
+  )
+  if (info === undefined) throw appError('gone', `The cluster does not serve the kind ${kind}.`)
+  const namespace = info.namespaced ? object.namespace : ''
+  const lookup = manifest === undefined ? findObject(source, info, namespace, name) : null
+  if (lookup !== null && lookup.state !== 'found') throw appError('gone', `Could not read ${kind} ${name}.`)
+  const metadata = { ...fieldsOf(manifest?.metadata), name }
+  const workload = lookup?.object ?? { ...manifest, apiVersion, kind, metadata }
+  const owner = mainOwner(workload)
+  if (owner?.isController && isWorkloadKind(owner.kind.kind) && ownerDepth(owner.kind) < ownerDepth(info)) {
+    const parent = {
+      apiVersion: `${owner.kind.group}/v1`,
+      kind: owner.kind.kind,
+      namespace,
+      name: owner.name,
+    }
+    return toExemption({ ...request, object: parent }, source)
+  }
+  if ((request.scope === 'workload' ? name : namespace) === '')
+    throw appError('invalid', `The ${kind} has no ${request.scope === 'workload' ? 'name' : 'namespace'}.`)
+  return { ...request, workload, info, namespace }
+}

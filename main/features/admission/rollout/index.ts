@@ -1,0 +1,87 @@
+/** Enforce and Add exception. `shared/policy/rollout` builds the change, which becomes a plan or a YAML file. */
+import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
+import { appFieldManager, formatObjectName } from '#main/features/writes/plan/request.ts'
+import { getManagedByWarnings } from '#main/features/writes/plan/toolWarnings.ts'
+import { buildUpdate } from '#main/features/writes/plan/update.ts'
+import { toPortableManifest } from '#main/features/writes/text/portable.ts'
+import type { PlannedRequest, Writes } from '#main/features/writes/types.ts'
+import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { printYaml, unknownSchema } from '#shared/diff/index.ts'
+import { appError } from '#shared/errors/index.ts'
+import type { HandlersOf, RolloutRequest } from '#shared/ipc/index.ts'
+import { managedBy } from '#shared/kinds/index.ts'
+import { identityOf, type KubeObject, parseApiVersion, withoutManagedFields } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/policy/audit/types.ts'
+import type { AuditDependencies } from '../audit/handlers.ts'
+import { toEngineObjects } from '../engines.ts'
+import { buildChange, type TitledChange } from './change.ts'
+import { readLoaded } from './read.ts'
+import { checkReadiness } from './readiness.ts'
+
+export function createRolloutHandlers(deps: AuditDependencies, writes: Writes): HandlersOf<'rollout'> {
+  const build = async (request: RolloutRequest, signal: AbortSignal): Promise<TitledChange> => {
+    const result = await readLoaded(deps, { ...request, signal }, sources =>
+      buildChange(request, toEngineObjects(sources)),
+    )
+    if (result.changes.length === 0) throw appError('invalid', 'The policy already has this setting.')
+    return result
+  }
+  return {
+    'rollout.readiness': (target, signal) => checkReadiness(deps, target, signal),
+    'rollout.check': async (request, signal) => {
+      const { changes, warning } = await build(request, signal)
+      return [...new Set(changes.flatMap(getOwnerWarnings)), ...(warning ? [warning] : [])]
+    },
+    'rollout.plan': async (request, signal) => {
+      const { title, changes, warning } = await build(requireReason(request), signal)
+      const api = deps.contexts.get(request.context)
+      // A later step can remove enforcement that an earlier step replaces.
+      const requests = changes.map((change, index) => ({
+        ...toRequest(api, change),
+        dependsOn: index === 0 ? [] : [index - 1],
+      }))
+      const consequences = warning
+        ? [{ severity: 'warning', text: warning, refs: [], total: 0 } as const]
+        : []
+      return writes.plan(request.context, { title, requests, consequences }, signal)
+    },
+    'rollout.save': async ({ folder, ...request }, signal) => {
+      const content = (await build(requireReason(request), signal)).changes.map(toYaml).join('')
+      return { path: await writeNewFile({ folder, name: 'policy.yaml', content, description: 'The change' }) }
+    },
+  }
+}
+
+function requireReason(request: RolloutRequest): RolloutRequest {
+  if (request.change.type !== 'exempt' || request.change.reason.trim() !== '') return request
+  throw appError('invalid', 'Enter a reason for the exception.')
+}
+
+const labelOf = (object: KubeObject): string => formatObjectName(object.kind, identityOf(object))
+
+/** The review adds the same warnings itself, but an export has no review. */
+function getOwnerWarnings({ before, after }: ObjectChange): readonly string[] {
+  const owner = before && managedBy(before)
+  return owner === null ? [] : getManagedByWarnings(owner, after === null, [])
+}
+
+/** A deletion becomes a comment, because a manifest cannot express it. */
+function toYaml({ before, after }: ObjectChange): string {
+  if (after !== null) return `---\n${printYaml(toPortableManifest(after))}`
+  return `# After applying this file, delete ${labelOf(before as KubeObject)}.\n`
+}
+
+function toRequest(api: ApiClient, { before, after }: ObjectChange): PlannedRequest {
+  const object = (after ?? before) as KubeObject
+  const { group, version } = parseApiVersion(object.apiVersion)
+  const resource = { group, version, resource: api.findKind(group, object.kind)?.resource ?? '' }
+  const { namespace, name } = identityOf(object)
+  const path = resourcePath(resource, before === null ? { namespace } : { namespace, name })
+  const base = { ref: { resource, namespace, name }, kind: object.kind, path, dryRun: 'query' } as const
+  if (after === null) return { ...base, title: `delete ${labelOf(object)}`, method: 'DELETE' }
+  const query = { fieldManager: appFieldManager, fieldValidation: 'Strict' }
+  const write = { ...base, query, contentType: 'application/json', body: JSON.stringify(after) }
+  if (before === null) return { ...write, title: `create ${labelOf(object)}`, method: 'POST' }
+  const update = buildUpdate(withoutManagedFields(after), before, unknownSchema)
+  return { ...write, ...update, title: `update ${labelOf(object)}`, method: 'PUT' }
+}

@@ -1,0 +1,52 @@
+import type { ReactNode } from 'react'
+import { openReview } from '#renderer/components/panels/review.ts'
+import { showRollout } from '#renderer/components/panels/rollout.ts'
+import { SaveMenu } from '#renderer/components/panels/SaveMenu.tsx'
+import {
+  Banner,
+  ConfirmDialog,
+  FormError,
+  useAction,
+  useRequestSignal,
+} from '#renderer/components/ui/index.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
+import type { RolloutRequest } from '#shared/ipc/index.ts'
+
+/** `request` is null while the form is incomplete. */
+type ChangeDialogProps = Readonly<{ title: string; request: RolloutRequest | null; children: ReactNode }>
+
+/** Shows a form with the warnings about its change, and opens the review or saves the change as YAML. */
+export function ChangeDialog({ title, request, children }: ChangeDialogProps): ReactNode {
+  // The reason does not affect the warnings, so typing it repeats no request.
+  const change = request?.change.type === 'exempt' ? { ...request.change, reason: '' } : request?.change
+  const check = useCall('rollout.check', request && change ? { ...request, change } : null)
+  const isSnapshot = useContextEntry(request?.context ?? '')?.origin === 'snapshot'
+  const { run, isBusy, error } = useAction()
+  const nextSignal = useRequestSignal()
+  const review = async (): Promise<void> => {
+    if (request !== null) openReview(await engine.call('rollout.plan', request, nextSignal()))
+    showRollout(null)
+  }
+  const format = request && {
+    ...{ label: 'YAML…', title: 'Save the change as YAML' },
+    save: (folder: string) => engine.call('rollout.save', { ...request, folder }),
+  }
+  const failure = check.error ?? error
+  const isDisabled = request === null || check.error !== null || isBusy || isSnapshot
+  return (
+    <ConfirmDialog
+      {...{ title, isWide: true, onClose: () => showRollout(null) }}
+      actions={format && check.error === null && <SaveMenu label="Save the change" formats={[format]} />}
+      primary={{ text: isBusy ? 'Running dry run…' : 'Review…', isDisabled, onPress: () => run(review) }}
+    >
+      {children}
+      {check.value?.map(text => (
+        <Banner key={text} tone="warning">
+          {text}
+        </Banner>
+      ))}
+      {failure !== null && <FormError error={failure} />}
+    </ConfirmDialog>
+  )
+}

@@ -1,0 +1,33 @@
+import { kyverno } from '#shared/admission/engines/kyverno/engine.ts'
+import type { EngineObjects } from '#shared/admission/engines/model.ts'
+import { appError } from '#shared/errors/index.ts'
+import { apiVersionOf } from '#shared/kube/index.ts'
+import { listAll, toChanges, toExceptionName, withReason } from './objects.ts'
+import type { Exemption, RolloutChange } from './types.ts'
+
+const kind = 'PolicyException'
+
+/** Creates or replaces a PolicyException in a namespace from which Kyverno accepts it. */
+export function writeException(
+  { group, policy, spec }: Readonly<{ group: string; policy: string; spec: object }>,
+  exemption: Exemption,
+  source: EngineObjects,
+): RolloutChange {
+  const versions = source.servedApis.resources.filter(item => item.group === group && item.kind === kind)
+  const info = versions.find(({ preferred }) => preferred) ?? versions[0]
+  if (info === undefined) throw appError('gone', `The cluster has no CRD for ${kind} (${group}).`)
+  const allowed = kyverno.read([], source, false).exceptionNamespace(group === 'kyverno.io')
+  const namespace = allowed && allowed !== '*' ? allowed : exemption.namespace || 'kyverno'
+  const name = toExceptionName(exemption, policy)
+  const existing = listAll(source, group, kind, namespace).find(({ metadata }) => metadata.name === name)
+  const base = existing ?? { apiVersion: apiVersionOf(info), kind, metadata: { name, namespace } }
+  const changes = toChanges(existing ?? null, withReason({ ...base, spec }, exemption))
+  return { changes, warning: allowed === '*' ? undefined : describeRestriction(allowed) }
+}
+
+function describeRestriction(allowed: string | null): string {
+  if (allowed === null) return 'Could not check whether Kyverno has exceptions turned on.'
+  return allowed === ''
+    ? 'Exceptions are turned off, so this one has no effect. Start Kyverno with --enablePolicyException and --exceptionNamespace.'
+    : `Kyverno accepts exceptions only from namespace ${allowed}, so this one is created there.`
+}

@@ -1,0 +1,54 @@
+import type { EngineObjects } from '#shared/admission/engines/model.ts'
+import { valueAt, withoutValue, withValue } from '#shared/diff/index.ts'
+import { appError } from '#shared/errors/index.ts'
+import { type FieldPath, isEqual, type KubeObject, listObjects, listOf } from '#shared/kube/index.ts'
+import { hashText } from '#shared/text/index.ts'
+import { getOriginalName } from '../audit/copies.ts'
+import type { Changes, Exemption } from './types.ts'
+
+export const nameLabel = 'kubernetes.io/metadata.name'
+
+/** @throws AppError unless the list is complete, because a change built from part of it could be wrong */
+export function listAll(source: EngineObjects, group: string, kind: string, namespace = ''): KubeObject[] {
+  const list = listObjects(source, { group, version: '', kind }, namespace)
+  if (list.state === 'known' && list.error === undefined) return [...list.items]
+  throw appError('denied', `Could not list all ${kind} objects. ${list.error?.message ?? ''}`)
+}
+
+/** Returns the object with this name or, for a copy, its original. @throws AppError `gone` */
+export function findOriginal(objects: readonly KubeObject[], name: string): KubeObject {
+  const object = objects.find(({ metadata }) => metadata.name === name)
+  if (object === undefined) throw appError('gone', `${name} was not found. It may have been deleted.`)
+  return objects.find(({ metadata }) => metadata.name === getOriginalName(object)) ?? object
+}
+
+/** Removes the field if the value is undefined. */
+export const setField = (object: KubeObject, path: FieldPath, value: unknown): KubeObject =>
+  (value === undefined ? withoutValue(object, path) : withValue(object, path, value)) as KubeObject
+
+/** Appends an item to a list, unless the list has it. */
+export function addItem(object: KubeObject, path: FieldPath, item: unknown): KubeObject {
+  const items = listOf(valueAt(object, path))
+  return items.some(other => isEqual(other, item)) ? object : setField(object, path, [...items, item])
+}
+
+export const toChanges = (before: KubeObject | null, after: KubeObject | null): Changes =>
+  isEqual(before, after) ? [] : [{ before, after }]
+
+export function describeExemption({ scope, namespace, workload: { kind, metadata } }: Exemption): string {
+  if (scope === 'namespace') return `namespace ${namespace}`
+  return `${kind} ${namespace && `${namespace}/`}${metadata.name}`
+}
+
+/** A DNS label. The hash keeps it unique after shortening, and when a dash in a name makes it ambiguous. */
+export function toExceptionName(exemption: Exemption, policy = ''): string {
+  const text = `${describeExemption(exemption)} ${policy}`.toLowerCase()
+  const words = text.replace(/[^a-z0-9]+/g, '-').slice(0, 46)
+  return `${words.replace(/-$/, '')}-${hashText(`${text} ${exemption.rule}`).slice(0, 6)}`
+}
+
+/** Stores the reason in an annotation, one for each exception. */
+export function withReason(object: KubeObject, exemption: Exemption): KubeObject {
+  const path = ['metadata', 'annotations', `gatehouse/exception-${toExceptionName(exemption)}`]
+  return setField(object, path, exemption.reason)
+}

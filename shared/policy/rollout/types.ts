@@ -1,0 +1,56 @@
+import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { ObjectChange } from '../audit/types.ts'
+import type { CatalogBinding, CatalogPolicy } from '../catalog/types.ts'
+
+export const podSecurityKind = 'Pod Security level'
+
+export const hasRollout = (kind: string): boolean =>
+  kind === podSecurityKind ||
+  /^((Cluster|(Namespaced)?Validating|ValidatingAdmission)?Policy|ConstraintTemplate)$/.test(kind)
+
+/** Identifies a policy as audit results and the catalog do. */
+export interface RolloutPolicy {
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+  readonly constraint?: string | undefined
+}
+
+export function toRolloutPolicy(
+  { kind, name, ref }: CatalogPolicy,
+  constraint?: CatalogBinding,
+): RolloutPolicy {
+  return { kind, name, namespace: ref?.namespace ?? '', constraint: constraint?.name }
+}
+
+export type Action = 'Deny' | 'Warn'
+
+/** In the order in which they must be applied. */
+export type Changes = readonly ObjectChange[]
+
+export interface Exemption {
+  readonly scope: 'workload' | 'namespace'
+  /** The top-level owner of the violating object. */
+  readonly workload: KubeObject
+  readonly info: ResourceInfo
+  /** Empty for a cluster-scoped object. */
+  readonly namespace: string
+  /** The rule of a ClusterPolicy or Policy. Defaults to all rules. */
+  readonly rule?: string | undefined
+  readonly reason: string
+}
+
+export interface RolloutChange {
+  readonly changes: Changes
+  readonly warning?: string | undefined
+}
+
+/** The actions for one policy. Each throws an AppError if the engine cannot express the change. */
+export interface Rollout {
+  /** The name of the policy or constraint, then the names of its copies. */
+  readonly names: readonly string[]
+  /** Sets the action everywhere: also in future namespaces, and for cluster-scoped objects. */
+  setAction(action: Action): Changes
+  denyIn(namespaces: readonly string[]): Changes
+  exempt(exemption: Exemption): RolloutChange
+}
