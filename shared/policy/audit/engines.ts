@@ -55,7 +55,7 @@ export function isEngineObject(object: KubeObject): boolean {
 
 /** Returns the names of the object and its original, or of the policies that a PolicyException refers to. */
 export function getAffectedPolicyNames(object: KubeObject): readonly string[] {
-  if (object.kind !== 'PolicyException') return [object.metadata.name, getOriginalName(object)]
+  if (object.kind !== 'PolicyException') return [...new Set([object.metadata.name, getOriginalName(object)])]
   return [
     ...listAt(object, 'spec', 'policyRefs').map(ref => textAt(ref, 'name')),
     ...listAt(object, 'spec', 'exceptions').map(item => textAt(item, 'policyName')),
