@@ -18,6 +18,7 @@ import { mergeTotals } from '#shared/policy/audit/tally.ts'
 import type { AuditFinding } from '#shared/policy/audit/types.ts'
 import { type FilePosition, type ResultLevel, resultLevels } from '#shared/printing/results.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { printComparison } from './auditCompare.ts'
 import { type EngineResults, loadEngineResults } from './auditEngines.ts'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
 import { asIndirect, indexObjects, indexSnapshot, type Locate, locateInput } from './ci/positions.ts'
@@ -37,6 +38,7 @@ import { indentLines, oneLine } from './terminal.ts'
 
 interface AuditOptions extends SourceOptions, InputOptions {
   readonly policy: readonly string[]
+  readonly compare?: true
   readonly namespace: readonly string[]
   readonly failOn?: ResultLevel
   readonly failOnEngines?: boolean
@@ -54,6 +56,7 @@ export function addAudit(program: Command): void {
       appendCommaSeparated,
       [],
     )
+    .option('--compare', 'compare the results of two policies in --policy, or of one with the draft')
     .option(
       '-n, --namespace <namespace>',
       'namespaces to audit, comma-separated or repeated (default: all namespaces)',
@@ -73,8 +76,11 @@ export function addAudit(program: Command): void {
  * @throws ExitError with code 1 if findings reach the --fail-on severity, or 3 if the results are incomplete
  */
 async function audit(options: AuditOptions): Promise<void> {
+  if (options.compare && (options.failOn || !['text', 'json'].includes(options.output)))
+    throw new UsageError('--compare supports only -o text and -o json, and cannot be used with --fail-on.')
   const draft = hasInput(options) ? await readInputObjects(options) : undefined
   const { view, engines, text } = await withSource(options, source => runAudit(source, options, draft))
+  if (view.comparison) return printComparison(view.comparison, view.assumptions, options.output)
   console.log(text.trimEnd())
   for (const { message } of view.gaps) console.error(`incomplete: ${oneLine(message)}`)
   const engineGaps = getEngineGaps(engines?.report)
@@ -131,6 +137,7 @@ async function runAudit(
       context: entry.id,
       namespaces: [...options.namespace],
       ...(options.policy.length === 0 ? {} : { policies: [...options.policy] }),
+      ...(options.compare && { compare: true }),
       ...(draft === undefined ? {} : { draft: serializeDraft(source, draft, options.namespace) }),
     },
   )
@@ -142,6 +149,7 @@ async function runAudit(
     await session.ended
     const view = session.view()
     throwIfFailed(view, draft)
+    if (view.comparison) return { view, engines: null, text: '' }
     const engines = await loadEngineResults(source, session, {
       policies: [...options.policy],
       namespaces: [...options.namespace],

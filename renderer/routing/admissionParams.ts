@@ -9,6 +9,8 @@ export interface AuditParams {
   readonly namespaces: readonly string[]
   /** Draft YAML to evaluate. Null audits the cluster unchanged. */
   readonly draft: string | null
+  /** Compares two `policies`, or one with the draft. */
+  readonly compare?: boolean
 }
 
 export const defaultAuditParams: AuditParams = { policies: [], namespaces: [], draft: null }
@@ -24,10 +26,11 @@ export interface PlaygroundParams {
 export const defaultPlaygroundParams: PlaygroundParams = { type: 'expression', text: '', from: '' }
 
 /** Returns the query string, which is empty for the default parameters. */
-export function formatAuditParams({ policies, namespaces, draft }: AuditParams): string {
+export function formatAuditParams({ policies, namespaces, draft, compare }: AuditParams): string {
   return toQueryString({
     policy: policies,
     ns: namespaces,
+    compare,
     ...(draft !== null && toTextParam('draft', draft)),
   })
 }
@@ -37,6 +40,7 @@ export function parseAuditParams(params: URLSearchParams): AuditParams {
     policies: params.getAll('policy').filter(name => name !== ''),
     namespaces: params.getAll('ns').filter(name => name !== ''),
     draft: getTextParam(params, 'draft'),
+    ...(params.has('compare') && { compare: true }),
   }
 }
 

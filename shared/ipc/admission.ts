@@ -5,6 +5,7 @@ import type { WebhookInventory } from '#shared/admission/inventory/webhookInvent
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import type { KnownFunction } from '#shared/cel/kubernetes/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { PolicyComparison } from '#shared/policy/audit/comparisonVerdict.ts'
 import type { AuditGroup, AuditTotals, EngineAudit } from '#shared/policy/audit/types.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
@@ -123,7 +124,9 @@ export type { FindingsView }
 const auditRequest = z.strictObject({
   context: contextId,
   /** Policy names. Defaults to all bound policies. */
-  policies: z.array(z.string().max(253)).max(2000).optional(),
+  policies: z.array(z.string().max(400)).max(2000).optional(),
+  /** Compares two `policies`, or one with the draft. A policy can be named as `KIND/NAME`. */
+  compare: z.literal(true).optional(),
   /**
    * YAML of draft policies, bindings and webhook configurations. Each is added, or replaces the live object
    * of the same name. Findings then show what the draft introduces or resolves.
@@ -158,6 +161,8 @@ export interface AuditView {
   readonly totals: AuditTotals
   /** Kyverno and Gatekeeper results. Absent if neither is installed. */
   readonly engines?: EngineAudit
+  /** Set when an audit with `compare` is done or canceled. */
+  readonly comparison?: PolicyComparison
   /** Sorted by finding count, descending, and truncated for display. */
   readonly groups: readonly AuditGroup[]
   readonly omittedGroupCount: number

@@ -137,3 +137,31 @@ test('audits a draft policy', async ({ page, open }) => {
     await rm(folder, { recursive: true })
   })
 })
+
+test('compares a policy with a pasted draft', async ({ page, open }) => {
+  await open()
+  await openViolations(page)
+  await page.getByRole('button', { name: 'Compare policies' }).click()
+  await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeDisabled()
+  await page.getByRole('button', { name: /^Policies/ }).click()
+  await page.getByRole('option', { name: /require-owner/ }).click()
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'Test a draft' }).click()
+  await page.getByRole('textbox', { name: 'Draft YAML' }).click()
+  await page.keyboard.insertText(`apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: replacement}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments]}]
+  validations: [{expression: "has(object.metadata.labels.owner)", message: Set an owner.}]
+`)
+  const comparison = page.getByRole('region', { name: 'Comparison' })
+  await expect(comparison).toContainText(/The policies differ on \d+ objects/)
+  await expect(
+    comparison.getByRole('row', { name: /shop\/cart.*no match.*fail.*Set an owner/ }),
+  ).toBeVisible()
+  await expectAccessible(page)
+  await comparison.getByRole('link', { name: 'Deployment shop/cart', exact: true }).click()
+  await expect(page.getByRole('heading', { name: /cart/ }).first()).toBeVisible()
+})

@@ -6,7 +6,9 @@ import { type Clock, mapConcurrent, Observable, pause } from '#shared/async/inde
 import { AppError, type AppErrorBody, ignoreErrors, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '#shared/ipc/index.ts'
 import { getMinorOrNewest, itemsOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { judgeComparison } from '#shared/policy/audit/comparisonVerdict.ts'
 import { admissionKindQuery } from '#shared/policy/audit/overlay.ts'
+import { getSides } from '#shared/policy/audit/policyComparison.ts'
 import { compactFinding } from '#shared/policy/audit/reported.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
 import type { AuditCaveats, AuditFinding, EngineAudit, UnevaluatedRule } from '#shared/policy/audit/types.ts'
@@ -120,6 +122,13 @@ export class AuditSession {
     const { clock } = this.#options
     const { totals = new AuditCounter().totals, groups = [], policyCount = 0 } = this.#progress ?? {}
     const engines = this.#getEngineAudit()
+    const results = ['done', 'cancelled'].includes(this.#state) && this.#progress?.comparison
+    const masked = results && {
+      ...results,
+      objects: maskSecretsIn(results.objects, this.#loader.loadedSecrets()),
+    }
+    const comparison =
+      masked && judgeComparison(masked, [...this.getCaveats().gaps, ...(engines?.gaps ?? [])])
     return {
       runId: this.runId,
       state: this.#state,
@@ -130,6 +139,7 @@ export class AuditSession {
       policies: policyCount,
       totals,
       ...(engines === undefined ? {} : { engines }),
+      ...(comparison && { comparison }),
       groups: maskSecretsIn(groups, this.#loader.loadedSecrets()),
       omittedGroupCount: this.#progress?.otherGroups ?? 0,
       gaps: this.#gaps,
@@ -298,6 +308,7 @@ export class AuditSession {
     const error = validateSelection({
       policies,
       draft: this.#draft,
+      isComparing: this.#request.compare === true,
       policyLists: lists,
       enginePolicyNames: this.#progress?.engineNames ?? [],
     })
@@ -335,6 +346,7 @@ export class AuditSession {
       user: assumedAdmin,
       policies,
       draft: this.#draft,
+      sides: this.#request.compare && getSides(policies, this.#draft),
       ...(review === undefined ? {} : { review }),
     }
     const versionNote = getVersionAssumption(api.session.state.get().serverVersion)

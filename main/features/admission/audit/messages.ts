@@ -3,6 +3,7 @@ import type { Dependency } from '#shared/apiserver/request/types.ts'
 import type { ViolationScope } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import type { ImpactGroup } from '#shared/policy/audit/impact.ts'
+import type { ComparisonResults } from '#shared/policy/audit/policyComparison.ts'
 import type { AuditGroup, AuditTotals, EngineAudit, ObjectChange } from '#shared/policy/audit/types.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 
@@ -18,6 +19,8 @@ export interface AuditConfig {
   readonly draft: readonly KubeObject[] | null
   /** Set to compare the cluster before and after planned writes. */
   readonly review?: WriteReview
+  /** The two sides of a policy comparison. The draft applies only to the second. */
+  readonly sides?: readonly string[][] | undefined
 }
 
 export type ObjectId = NonNullable<ViolationScope['object']>
@@ -66,4 +69,5 @@ export interface AuditProgress {
   readonly impact: readonly ImpactGroup[]
   /** True if a rule matches Secrets, which are skipped when reviewing planned writes. */
   readonly skipsSecrets: boolean
+  readonly comparison?: ComparisonResults | undefined
 }

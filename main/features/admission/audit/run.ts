@@ -21,6 +21,7 @@ import {
   getPodSecurityImpact,
   podSecurityResources,
 } from '#shared/policy/audit/podSecurity.ts'
+import { PolicyComparer, withoutKind } from '#shared/policy/audit/policyComparison.ts'
 import { getAuditResources, getEngineResources } from '#shared/policy/audit/scope.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
 import type {
@@ -61,6 +62,7 @@ export class AuditRun {
   /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
   readonly #findings: AuditFinding[] = []
   readonly #impact = new ImpactAggregator()
+  readonly #comparer: PolicyComparer | undefined
   readonly #byKind = new Map<string, ResourceInfo>()
   #resources: readonly ResourceInfo[] = []
   #engineResources: readonly string[] = []
@@ -71,6 +73,7 @@ export class AuditRun {
   /** @param isCanceled returns true if the current batch was canceled, in which case it is not counted */
   constructor(config: AuditConfig, store: ClusterStateStore, isCanceled: () => boolean = () => false) {
     this.#config = config
+    this.#comparer = config.sides && new PolicyComparer(config.sides)
     this.#store = store
     this.#isCanceled = isCanceled
   }
@@ -90,7 +93,7 @@ export class AuditRun {
     const changesPodSecurity = review?.changes.some(change => getLevelChange(change) !== null)
     const nativeResources = [
       ...(changesPodSecurity ? podSecurityResources(cluster) : []),
-      ...(review === undefined ? [finalScenario] : scenarios).flatMap(scenario =>
+      ...(review || this.#comparer ? scenarios : [finalScenario]).flatMap(scenario =>
         getAuditResources(scenario.cluster, this.#webhookNames),
       ),
     ]
@@ -147,6 +150,10 @@ export class AuditRun {
     for (const { engines } of scenarios) this.#engineCounter.addGaps(engines.gaps)
     const podSecurityChanges = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
     for (const { object, info, native, engines } of results) {
+      if (this.#comparer !== undefined) {
+        const sides = [0, -1].map(index => [native, engines].flatMap(items => items.at(index) ?? []))
+        this.#comparer.add(toAuditedObject(object), sides, text => maskSecretsIn(text, [object]))
+      }
       if (podSecurityChanges === undefined)
         this.#countResults(object, info, native, engines, scenarios[0].engines)
       else {
@@ -223,14 +230,14 @@ export class AuditRun {
     cluster: ClusterState,
     rego: (query: RegoQuery) => RegoResult | undefined,
   ): readonly [Scenario] | readonly [Scenario, Scenario] {
-    const { draft, user, review } = this.#config
-    const isComparison = draft !== null || review !== undefined
+    const { draft, user, review, sides } = this.#config
+    const isComparison = draft !== null || review !== undefined || sides !== undefined
     const common = { user, isCanceled: this.#isCanceled }
     const options = {
       ...common,
       policyCache: this.#policyCache,
       webhooks: this.#webhookNames,
-      isExhaustive: review !== undefined,
+      isExhaustive: review !== undefined || sides !== undefined,
     }
     const changedObjects = [
       ...(draft ?? []),
@@ -238,19 +245,20 @@ export class AuditRun {
     ]
     // Kyverno and Gatekeeper can generate native policies, which would be outdated after a change to the
     // source policy. Skip them and evaluate the source.
-    const outdatedPolicies = changedObjects.some(isEngineObject)
-      ? getGeneratedPolicies(cluster)
-      : new Set<string>()
+    const outdatedPolicies =
+      !sides && changedObjects.some(isEngineObject) ? getGeneratedPolicies(cluster) : new Set<string>()
     const isSelected = this.#createPolicyFilter()
     const createScenario = (state: ClusterState): Scenario => {
       const filtered = withPolicies(
         state,
         ({ kind, metadata: { name } }) => isSelected(name) && !outdatedPolicies.has(`${kind}/${name}`),
       )
-      const engines = new EngineAuditor(filtered, { ...common, rego, isSelected, isComparison })
+      // A compared policy is evaluated even if its generated policy is the other side.
+      const engineState = sides ? withPolicies(state, () => false) : filtered
+      const engines = new EngineAuditor(engineState, { ...common, rego, isSelected, isComparison })
       return { cluster: filtered, auditor: new Auditor(filtered, options), engines }
     }
-    if (!isComparison) return [createScenario(cluster)]
+    if (draft === null && review === undefined) return [createScenario(cluster)]
     const extendedCluster = withEngineKinds(cluster, changedObjects)
     return [
       createScenario(cluster),
@@ -276,7 +284,8 @@ export class AuditRun {
    * contains other objects, such as parameters or namespaces.
    */
   #createPolicyFilter(): (name: string) => boolean {
-    const { policies, draft } = this.#config
+    const { policies, draft, sides } = this.#config
+    if (sides) return name => sides.flat().map(withoutKind).includes(name)
     const hasOnlyPolicies = draft?.every(object => isAdmissionKind(object.kind) || isEngineObject(object))
     const names = policies ?? (hasOnlyPolicies ? draft?.flatMap(policyNamesOf) : null)
     return name => names?.includes(name) ?? true
@@ -302,6 +311,7 @@ export class AuditRun {
       otherGroups: omittedGroupCount,
       impact: this.#impact.groups(),
       skipsSecrets: this.#skipsSecrets,
+      comparison: this.#comparer?.results,
     }
   }
 }

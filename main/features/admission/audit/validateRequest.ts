@@ -8,6 +8,7 @@ import {
   type ObjectListState,
 } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
+import { getSides, withoutKind } from '#shared/policy/audit/policyComparison.ts'
 import { isAdmissionKind, policyKinds } from '../policies.ts'
 
 /** Error `reason` for a requested policy or namespace that does not exist. */
@@ -19,6 +20,7 @@ export interface AuditSelection {
   readonly policies: readonly string[] | null
   /** Manifests to audit as if they were applied, or null. */
   readonly draft: readonly KubeObject[] | null
+  readonly isComparing?: boolean
   readonly policyLists: readonly ObjectListState[]
   /** The names of Kyverno policies and Gatekeeper constraints. */
   readonly enginePolicyNames?: readonly string[]
@@ -29,14 +31,16 @@ export interface AuditSelection {
  * validation while a policy list is incomplete, since a missing policy could make the request valid.
  */
 export function validateSelection(selection: AuditSelection): AppErrorBody | null {
-  const { policies, draft, policyLists, enginePolicyNames = [] } = selection
+  const { policies, draft, isComparing, policyLists, enginePolicyNames = [] } = selection
+  if (isComparing && getSides(policies, draft).length !== 2)
+    return notFoundError('A comparison needs two policies, or one policy and a draft that contains a policy.')
   if (policyLists.some(list => list.state === 'loading' || getListError(list) !== null)) return null
   const objects = [...policyLists.flatMap(itemsOf), ...(draft ?? [])]
   const names = new Set([
     ...objects.filter(({ kind }) => policyKinds.includes(kind)).map(({ metadata }) => metadata.name),
     ...enginePolicyNames,
   ])
-  const missing = (policies ?? []).filter(name => !names.has(name))
+  const missing = (policies ?? []).filter(name => !names.has(isComparing ? withoutKind(name) : name))
   if (missing.length > 0)
     return notFoundError(`Policy not found: ${quoteNames(missing)}. Check the spelling.`)
   const isRelevant = (object: KubeObject): boolean =>

@@ -11,6 +11,7 @@ import {
   formatPartialProgress,
   getCombinedTotals,
 } from './auditSummary.ts'
+import { ComparisonResult } from './ComparisonResult.tsx'
 import type { AuditRun } from './runs.ts'
 import { Violations } from './Violations.tsx'
 
@@ -25,6 +26,8 @@ export interface AuditResultProps {
 export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNode {
   const { view = null, error = null } = run ?? {}
   const isDraft = run?.request.draft !== undefined
+  if (view?.comparison)
+    return <ComparisonResult context={scope.context} comparison={view.comparison} isDraft={isDraft} />
   if (view?.state === 'invalid' && isDraft) {
     const detail = `${view.error?.message ?? ''}${view.line === undefined ? '' : ` Line ${view.line}.`}`
     return <EmptyState tone="warning" title="Invalid draft" detail={detail} />
@@ -44,11 +47,13 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
         <Banner tone="bad">{`The audit’s results are not available. ${error.message}`}</Banner>
       )}
       {view !== null && <AuditNotices view={view} />}
-      <Violations
-        scope={view === null ? scope : { ...scope, run: view.runId }}
-        audit={error === null ? view : null}
-        isDraft={isDraft}
-      />
+      {!run?.request.compare && (
+        <Violations
+          scope={view === null ? scope : { ...scope, run: view.runId }}
+          audit={error === null ? view : null}
+          isDraft={isDraft}
+        />
+      )}
     </section>
   )
 }

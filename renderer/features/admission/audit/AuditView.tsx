@@ -18,18 +18,20 @@ export interface AuditViewProps extends ContextProps {
 
 /** Audits existing objects against the current policies, optionally with a draft policy applied. */
 export function AuditView({ context, params }: AuditViewProps) {
-  const runKey = `${context} view`
+  const { draft, compare = false } = params
+  const runKey = `${context} ${compare ? 'comparison' : 'view'}`
   const run = useAuditRun(runKey)
-  const { draft } = params
   const updateParams = (patch: Partial<AuditParams>) => {
     const isTyping = draft !== null && typeof patch.draft === 'string'
     navigate(urlFor.audit(context, { ...params, ...patch }), { replace: isTyping })
   }
   const request = toAuditRequest(context, params)
+  const hasSides = !compare || params.policies.length === (draft === null ? 2 : 1)
   const onDraftChange = (text: string): void => {
     updateParams({ draft: text })
     // Start the audit when a manifest is pasted into the empty editor.
-    if (draft === '' && text.trim().includes('\n')) startAudit(runKey, { ...request, draft: text })
+    if (draft === '' && hasSides && text.trim().includes('\n'))
+      startAudit(runKey, { ...request, draft: text })
   }
   const { view = null } = run ?? {}
   const isRunning = run !== null && run.error === null && isAuditRunning(view?.state)
@@ -40,7 +42,12 @@ export function AuditView({ context, params }: AuditViewProps) {
       : null
   const scope = { context, policies: [...params.policies], namespaces: [...params.namespaces] }
   const result =
-    draft !== null && run?.request.draft === undefined ? (
+    compare && (run === null || isStale) ? (
+      <EmptyState
+        title="Compare two policies"
+        detail="Select two policies, or one policy and a draft. Then select Compare."
+      />
+    ) : draft !== null && run?.request.draft === undefined ? (
       <EmptyState
         title="Test a draft against existing objects"
         detail="See which denials, warnings and mutations the draft would add or remove. Nothing is applied to the cluster."
@@ -58,16 +65,19 @@ export function AuditView({ context, params }: AuditViewProps) {
         >
           Test a draft
         </Button>
+        <Button isPressed={compare} onPress={() => updateParams({ compare: !compare, policies: [] })}>
+          Compare policies
+        </Button>
         <span className={viewStyles.gap} />
         {isRunning ? (
           <Button onPress={() => cancelAudit(runKey)}>Cancel</Button>
         ) : (
           <Button
             variant="primary"
-            isDisabled={draft !== null && draft.trim() === ''}
+            isDisabled={draft?.trim() === '' || !hasSides}
             onPress={() => startAudit(runKey, request)}
           >
-            {draft === null ? 'Run audit' : 'Test draft'}
+            {compare ? 'Compare' : draft === null ? 'Run audit' : 'Test draft'}
           </Button>
         )}
       </div>
@@ -101,9 +111,11 @@ export function AuditView({ context, params }: AuditViewProps) {
 const placeholder =
   'Paste policies, bindings or webhook configurations, separated by ---.\nIn this test, a pasted object replaces the existing object with the same name.\nNothing is applied to the cluster.'
 
-function toAuditRequest(context: ContextId, { policies, namespaces, draft }: AuditParams): AuditRequest {
+function toAuditRequest(context: ContextId, params: AuditParams): AuditRequest {
+  const { policies, namespaces, draft, compare } = params
   return {
     context,
+    ...(compare && { compare, isPrivate: true }),
     ...(policies.length === 0 ? {} : { policies: [...policies] }),
     ...(namespaces.length === 0 ? {} : { namespaces: [...namespaces] }),
     ...(draft === null ? {} : { draft }),
@@ -122,9 +134,9 @@ function AuditFilters({ context, params, onChange }: AuditFiltersProps) {
     () =>
       (catalog?.policies ?? [])
         .filter(({ supportedTools, bindings }) => supportedTools.includes('audit') && bindings.length > 0)
-        .map(({ name }) => name)
+        .map(({ kind, name }) => (params.compare ? `${kind}/${name}` : name))
         .sort(),
-    [catalog],
+    [catalog, params.compare],
   )
   const unreadableSources = catalog?.sources.filter(({ state }) => state === 'unreadable') ?? []
   return (
@@ -134,7 +146,7 @@ function AuditFilters({ context, params, onChange }: AuditFiltersProps) {
         options={[...new Set(policies)].map(name => ({ id: name, label: name }))}
         selected={params.policies}
         onChange={selected => onChange({ policies: selected })}
-        placeholder="all bound policies"
+        placeholder={params.compare ? 'select' : 'all bound policies'}
         note={unreadableSources.length > 0 ? 'Some policies could not be loaded.' : undefined}
         allowsCustomValue
       />
