@@ -41,6 +41,7 @@ const patches: Readonly<Record<string, (received: unknown) => readonly object[]>
     { op: 'add', path: '/data/key', value: btoa('from-the-vault') },
   ],
   'wrong-ca': () => [addLabel('untrusted', 'x')],
+  noop: () => [],
   url: () => [],
   external: () => [],
   old: () => [addLabel('old', 'called')],
@@ -61,7 +62,7 @@ function createWebhook(name: string): object {
     url: { url: cluster.webhook.clientConfig('/mutate-1').url, caBundle: btoa(cluster.webhook.caPem) },
     external: { service: { ...service, name: 'external' }, caBundle },
   }
-  return objects.webhook(`${name}.example.com`, service, rule('', '*', ['CREATE']), {
+  return objects.webhook(`${name}.example.com`, service, rule('', '*', ['CREATE', 'UPDATE', 'DELETE']), {
     clientConfig: targets[name] ?? { service, caBundle },
     objectSelector: { matchExpressions: [{ key: name, operator: 'Exists' }] },
     reinvocationPolicy: name === 'count' ? 'IfNeeded' : 'Never',
@@ -158,7 +159,7 @@ const consentTo = (name: string): WebhookConsent => ({
 
 function callWebhooks(
   manifest: KubeObject,
-  { user = 'admin', webhooks = names.map(consentTo), as = null as TraceQuery['user'] } = {},
+  { user = 'admin', webhooks = names.map(consentTo), overrides = {} as Partial<TraceQuery> } = {},
 ): Promise<DryRunCheckResult> {
   const session = sessions.get(user)
   if (session === undefined) throw new Error(`No session for ${user}.`)
@@ -166,8 +167,9 @@ function callWebhooks(
   const query: TraceQuery = {
     operation: 'CREATE',
     resource: { group, version: 'v1', resource: `${manifest.kind.toLowerCase()}s` },
-    ...{ subresource: '', namespace: 'default', name: '', user: as, assumeWebhooks: 'unknown' },
+    ...{ subresource: '', namespace: 'default', name: '', user: null, assumeWebhooks: 'unknown' },
     object: { type: 'text', text: JSON.stringify(manifest) },
+    ...overrides,
   }
   return session.app.client.call('admission.callWebhooks', { context: session.context, query, webhooks })
 }
@@ -206,15 +208,30 @@ it('gets the patches in the audit log, with three webhooks and reinvocation', as
   ])
 })
 
+const normalize = (reviews: unknown): unknown =>
+  JSON.parse(JSON.stringify(reviews).replaceAll(/kube-api-access-\w+/g, ''), (key, value) =>
+    ['uid', 'managedFields'].includes(key) ? undefined : value,
+  )
+
 it('sends the same reviews as the API server, apart from generated values', async () => {
   await callWebhooks(pod('count', 'sidecar', 'old'))
-  const normalize = (reviews: unknown): unknown =>
-    JSON.parse(JSON.stringify(reviews).replaceAll(/kube-api-access-\w+/g, ''), (key, value) =>
-      ['uid', 'managedFields'].includes(key) ? undefined : value,
-    )
   expect(calledNames()).toHaveLength(5)
   expect(normalize(received.gatehouse)).toEqual(normalize(received.apiServer))
 })
+
+it.each(['UPDATE', 'DELETE'] as const)(
+  'sends the same review as the API server to %s a stored object',
+  async operation => {
+    const name = operation.toLowerCase()
+    const stored = await new Api(cluster).create(
+      object('v1', 'ConfigMap', `default/${name}`, {}, { labels: labels(['noop']) }),
+    )
+    received.apiServer.length = 0
+    await callWebhooks(stored, { overrides: { operation, name, object: { type: 'stored' } } })
+    expect(calledNames()).toEqual(['noop'])
+    expect(normalize(received.gatehouse)).toEqual(normalize(received.apiServer))
+  },
+)
 
 it('calls the webhooks for the Pod of a workload', async () => {
   const result = await callWebhooks(objects.deployment('default/web', {}, labels(['sidecar'])))
@@ -312,8 +329,8 @@ it('reports a forbidden port forward as unknown, not as a failing webhook', asyn
 })
 
 it('calls no webhook as a user who cannot be impersonated', async () => {
-  const as = { username: 'root', groups: ['system:masters'] }
-  await expect(callWebhooks(pod('old'), { user: 'viewer', as })).rejects.toThrow(
+  const overrides = { user: { username: 'root', groups: ['system:masters'] } }
+  await expect(callWebhooks(pod('old'), { user: 'viewer', overrides })).rejects.toThrow(
     'No permission to impersonate',
   )
 })
