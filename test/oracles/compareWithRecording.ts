@@ -9,7 +9,7 @@ import { flattenSteps, getStepCause } from '#shared/admission/trace/children.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { isEqual, stringMapAt } from '#shared/kube/index.ts'
-import { createTestCluster, createTestRequest } from '#shared/policy/tests/testCluster.ts'
+import { createTestCluster, createTestRequest, type TestCluster } from '#shared/policy/tests/testCluster.ts'
 import type { OracleRecording, OracleResponse } from './record.ts'
 import type { Scenario } from './scenarios.ts'
 
@@ -21,6 +21,19 @@ export interface Comparison {
   readonly differences: readonly string[]
 }
 
+/** The schemas of Scale and Eviction are in the documents of other API groups, so these objects are not validated. */
+const withSubresourceSchemas = (cluster: TestCluster): TestCluster => ({
+  ...cluster,
+  schema: kind =>
+    kind.kind === 'Scale' || kind.kind === 'Eviction'
+      ? {
+          state: 'known',
+          root: 'any',
+          schemas: { any: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+        }
+      : cluster.schema(kind),
+})
+
 async function predict(
   scenario: Scenario,
   { seed, objects }: OracleRecording,
@@ -28,7 +41,9 @@ async function predict(
 ): Promise<readonly Trace[]> {
   const builtIns = { resources: getBuiltInResources(), schema: getBuiltInSchema }
   const configMaps = scenario.storedObjects.filter(({ kind }) => kind === 'ConfigMap')
-  const cluster = createTestCluster({ builtIns, now: 0, load: () => [] }, [...objects, ...configMaps], [])
+  const cluster = withSubresourceSchemas(
+    createTestCluster({ builtIns, now: 0, load: () => [] }, [...objects, ...configMaps], []),
+  )
   const requests = scenario.getRequests(seed).map(({ object, subresource, ...parts }) => {
     const request = createTestRequest(cluster, object, parts)
     if (subresource !== undefined) {
@@ -69,7 +84,8 @@ function verdictDifferences(trace: Trace, response: OracleResponse): readonly st
   // These fixture rules use engine features that Gatehouse does not evaluate.
   if (unevaluatedRules.some(rule => !/^always-.*(mutate|annotate)$/.test(rule.name)))
     return [`not evaluated: ${unevaluatedRules[0]?.reason}`]
-  if (trace.verdict === 'unknown' && unevaluatedRules.length === 0) return ['the verdict is unknown']
+  if (trace.verdict === 'unknown' && unevaluatedRules.length === 0)
+    return [`unknown: ${trace.steps.find(({ certainty }) => certainty === 'unknown')?.reason}`]
   const denials = trace.steps.flatMap(({ status, isNotReached }) => (status && !isNotReached ? status : []))
   if (code < 400) {
     if (denials.length > 0) return [`allowed, but predicted ${denials[0]?.message}`]

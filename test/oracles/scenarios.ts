@@ -15,16 +15,14 @@ export interface Scenario {
 }
 
 const seeded = { storedObjects, getRequests: seededRequests }
+const subresources = { storedObjects: storedWorkloads, getRequests: subresourceRequests }
 
 export const scenarios = {
   kyverno: { ...seeded, engine: 'kyverno', generatesBinding: true },
   'kyverno-classic': { engine: 'kyverno', storedObjects: classicObjects, getRequests: classicRequests },
   'kyverno-exceptions': { ...seeded, engine: 'kyverno' },
-  'kyverno-subresources': {
-    engine: 'kyverno',
-    storedObjects: storedWorkloads,
-    getRequests: subresourceRequests,
-  },
+  'kyverno-subresources': { ...subresources, engine: 'kyverno' },
   gatekeeper: { ...seeded, engine: 'gatekeeper', generatesBinding: true },
   'gatekeeper-expansion': { ...seeded, engine: 'gatekeeper' },
+  'gatekeeper-subresources': { ...subresources, engine: 'gatekeeper' },
 } satisfies Record<string, Scenario>

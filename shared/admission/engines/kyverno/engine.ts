@@ -73,7 +73,7 @@ const formatCelMessage = (result: EngineResult): string =>
   `Policy ${result.policy.ref.name} ${result.outcome === 'fail' ? 'failed' : 'error'}: ${messageOf(result)}`
 
 /** Source: kyverno, pkg/webhooks/utils/block.go and pkg/webhooks/resource/vpol. */
-const respond: PolicyEngine['buildResponse'] = (results, { kind, namespace, name }) => {
+const respond: PolicyEngine['buildResponse'] = (results, { kind, namespace, name, operation }) => {
   const failed = results.filter(({ outcome }) => outcome === 'fail' || outcome === 'error')
   const denied = failed.filter(({ actions }) => actions.includes('Deny'))
   const warnings = failed
@@ -92,7 +92,9 @@ const respond: PolicyEngine['buildResponse'] = (results, { kind, namespace, name
       [policy, Object.fromEntries(rules.map(result => [result.ruleName ?? '', messageOf(result)]))] as const,
   )
   const denialsYaml = printYaml(Object.fromEntries(byPolicy))
-  const message = `\n\nresource ${kind.kind}/${namespace}/${name} was blocked due to the following policies \n\n${denialsYaml}`
+  // The options object of a connection has no name.
+  const resource = `${kind.kind}/${namespace}/${operation === 'CONNECT' ? '' : name}`
+  const message = `\n\nresource ${resource} was blocked due to the following policies \n\n${denialsYaml}`
   return { denial: { code: 400, message }, warnings }
 }
 
