@@ -24,15 +24,15 @@ export function formatSarif(report: CheckReport, toolVersion: string): string {
   return `${JSON.stringify(log, null, 2)}\n`
 }
 
+/** GitHub requires all three texts, also for a rule that is only a name, such as a policy. */
 function toRule({ rule: id, ruleHelp: help }: CheckResult): object {
-  if (help === undefined) return { id, name: id }
   return {
     id,
     name: id,
-    shortDescription: { text: help.title },
-    fullDescription: { text: help.description },
-    help: { text: help.fix },
-    defaultConfiguration: { level: help.level },
+    shortDescription: { text: help?.title ?? id },
+    fullDescription: toMessage(help?.description ?? `Gatehouse results for ${id}.`),
+    help: { text: help?.fix ?? 'The message of each result states the cause.' },
+    defaultConfiguration: help && { level: help.level },
   }
 }
 

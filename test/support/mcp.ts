@@ -70,9 +70,9 @@ export const mcpObjects: readonly object[] = [
   gadget('large', { size: 9 }, 'v1', namespace),
 ]
 
-/** A draft whose message would spell out the Secret in a form that masking does not recognize. */
+/** A draft whose verdict would reveal the first character of the Secret. */
 export const secretDraft = toManifest(
-  ...policyFor('secrets', 'mcp-draft', 'false', "string(object.data.password).split('').join('-')"),
+  ...policyFor('secrets', 'mcp-draft', "!object.data.password.startsWith('Y')"),
 )
 
 export const suiteFiles: Readonly<Record<string, string>> = {

@@ -28,6 +28,9 @@ export function parseSarif(text: string): SarifRun {
   validate(log)
   expect(validate.errors).toBeNull()
   expect(log.runs).toHaveLength(1)
+  // GitHub's own requirements.
+  for (const rule of log.runs[0].tool.driver.rules)
+    expect(Object.keys(rule)).toEqual(expect.arrayContaining(['shortDescription', 'fullDescription', 'help']))
   return log.runs[0]
 }
 

@@ -93,12 +93,20 @@ describe('trace', () => {
   it('marks invalid and unknown fields, and the Pod template', async () => {
     const typo = deployment('typo', 1)
     const invalid = [deployment('latest', 1, 'app:latest'), deployment('negative', -1)]
-    write('fields.yaml', toYaml(...invalid, { ...typo, spec: { ...typo.spec, pause: true } }))
+    write(
+      'fields.yaml',
+      toYaml(
+        ...invalid,
+        { ...typo, spec: { ...typo.spec, pause: true } },
+        { ...typo, spec: { minReadySeconds: 'soon' } },
+      ),
+    )
     const pods = `ValidatingAdmissionPolicy/images ${lineOf('fields.yaml', 'app:latest')}`
     expect(await sarif('trace -f fields.yaml')).toEqual([
       `warning ${pods}`,
       `error Schema ${lineOf('fields.yaml', 'replicas: -1')}`,
       `warning Schema ${lineOf('fields.yaml', 'pause')}`,
+      `error Schema ${lineOf('fields.yaml', 'soon')}`,
     ])
     expect(await sarif('trace -f fields.yaml --fail-on-pods')).toContain(`error ${pods}`)
   })

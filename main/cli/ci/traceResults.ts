@@ -12,6 +12,9 @@ import { locateInput } from './positions.ts'
 
 type Issue = Omit<CheckResult, 'object'> & Pick<CheckResult['object'], 'field'>
 
+/** The API server names an unknown field, or one of the wrong type, only in its message. */
+const decodeErrorField = /(?:unknown field "|Go struct field \w*\.)([^"\s]+)/
+
 const stepStatuses: Partial<Record<TraceStep['outcome'] | 'mayDeny', Pick<Issue, 'level' | 'label'>>> = {
   mayDeny: { level: 'warning', label: 'May be denied' },
   denied: { level: 'error', label: 'Denied' },
@@ -84,8 +87,7 @@ function toStepIssues(step: TraceStep, isRequestDenied: boolean): readonly Issue
     return causes.map(({ field, message }) => ({ ...issue, field, message: `${field}: ${message}` }))
   const path = evidence?.[0]?.paths[0]
   const message = status?.message || step.reason
-  // The API server names an unknown field only in its message.
-  const field = path ? formatPath(path) : /unknown field "([^"]+)"/.exec(message)?.[1]
+  const field = path ? formatPath(path) : decodeErrorField.exec(message)?.[1]
   return [{ ...issue, field, message }]
 }
 
