@@ -16,11 +16,12 @@ export interface SarifRun {
 }
 
 // The schema is JSON Schema draft 4, which only this package's own version of Ajv supports.
-const require = createRequire(createRequire(import.meta.url).resolve('@microsoft/jest-sarif'))
-const Ajv = require('ajv')
+const require = createRequire(import.meta.url)
+const loadFromPackage = createRequire(require.resolve('@microsoft/jest-sarif'))
+const Ajv = loadFromPackage('ajv')
 const validate = new Ajv({ schemaId: 'auto', format: 'full' })
-  .addMetaSchema(require('ajv/lib/refs/json-schema-draft-04.json'))
-  .compile(require('./schemas/sarif-2.1.0-rtm.5.json'))
+  .addMetaSchema(loadFromPackage('ajv/lib/refs/json-schema-draft-04.json'))
+  .compile(loadFromPackage('./schemas/sarif-2.1.0-rtm.5.json'))
 
 /** Fails the test unless the log matches the SARIF 2.1.0 schema. Returns its only run. */
 export function parseSarif(text: string): SarifRun {

@@ -1,10 +1,10 @@
-import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { listSarifResults, parseSarif } from '#test/support/sarif.ts'
+import { findTool } from '#test/support/tools.ts'
 import {
   boundPolicy,
   createRule,
@@ -120,7 +120,7 @@ describe('trace', () => {
     ])
   })
 
-  it.skipIf(spawnSync('kustomize', ['version']).error)('uses the kustomization file for -k', async () => {
+  it.skipIf(!findTool('kustomize'))('uses the kustomization file for -k', async () => {
     write('overlay/app.yaml', toYaml(...objects))
     write('overlay/kustomization.yaml', 'resources: [app.yaml]')
     expect(await sarif('trace -k overlay')).toEqual([`error ${replicas} overlay/kustomization.yaml:1`])
