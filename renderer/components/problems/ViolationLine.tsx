@@ -104,7 +104,9 @@ export function ViolationLine({ context, violation, omit, isMember }: ViolationL
           ) : null}
         </span>
         {subject && (
-          <Button onPress={() => showRollout({ type: 'exempt', context, subject })}>Add exception…</Button>
+          <Button variant="quiet" onPress={() => showRollout({ type: 'exempt', context, subject })}>
+            Add exception…
+          </Button>
         )}
       </div>
       {message}

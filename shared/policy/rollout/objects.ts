@@ -35,9 +35,9 @@ export function addItem(object: KubeObject, path: FieldPath, item: unknown): Kub
 export const toChanges = (before: KubeObject | null, after: KubeObject | null): Changes =>
   isEqual(before, after) ? [] : [{ before, after }]
 
-export function describeExemption({ scope, namespace, workload: { kind, metadata } }: Exemption): string {
+export function describeExemption({ scope, namespace, info, workload }: Exemption): string {
   if (scope === 'namespace') return `namespace ${namespace}`
-  return `${kind} ${namespace && `${namespace}/`}${metadata.name}`
+  return `${info.kind} ${namespace && `${namespace}/`}${workload.metadata.name}`
 }
 
 /** A DNS label. The hash keeps it unique after shortening, and when a dash in a name makes it ambiguous. */

@@ -59,7 +59,7 @@ test('enforces a policy and exempts a workload, each with a command and a form',
     const form = page.getByRole('dialog', { name: 'Enforce no-legacy' })
     await expect(form.getByRole('row', { name: /ro-a/ })).toContainText('4 violations')
     await expect(form.getByRole('row', { name: /ro-clean/ })).toContainText('Ready')
-    await form.getByRole('checkbox', { name: 'ro-clean' }).uncheck()
+    await form.getByRole('button', { name: 'Select none' }).click()
     await form.getByRole('checkbox', { name: 'ro-a' }).check()
     await reviewAndApply(page, form, 'Would deny 4 existing workloads')
     await expect.poll(() => isDenied('ro-a', 'web')).toBe(true)

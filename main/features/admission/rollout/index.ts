@@ -38,7 +38,7 @@ export function createRolloutHandlers(deps: AuditDependencies, writes: Writes): 
       // A later step can remove enforcement that an earlier step replaces.
       const requests = changes.map((change, index) => ({
         ...toRequest(api, change),
-        dependsOn: index === 0 ? [] : [index - 1],
+        dependsOn: index === 0 || change.after?.kind === 'Namespace' ? [] : [index - 1],
       }))
       const consequences = warning
         ? [{ severity: 'warning', text: warning, refs: [], total: 0 } as const]
@@ -62,7 +62,8 @@ const labelOf = (object: KubeObject): string => formatObjectName(object.kind, id
 /** The review adds the same warnings itself, but an export has no review. */
 function getOwnerWarnings({ before, after }: ObjectChange): readonly string[] {
   const owner = before && managedBy(before)
-  return owner === null ? [] : getManagedByWarnings(owner, after === null, [])
+  if (before === null || owner === null) return []
+  return getManagedByWarnings(owner, after === null, []).map(text => `${before.kind}: ${text}`)
 }
 
 /** A deletion becomes a comment, because a manifest cannot express it. */

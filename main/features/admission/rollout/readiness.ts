@@ -40,6 +40,8 @@ export async function checkReadiness(
     await raceWithAbort(audit.ended, signal)
     const { impact, skipsSecrets, resources } = audit.impact()
     const gaps = [...audit.getCaveats().gaps, ...(audit.view().engines?.gaps ?? [])]
+    if (states.length === 0 && resources.some(info => info.namespaced))
+      gaps.push('The policy applies to no namespace that you can list.')
     if (skipsSecrets) gaps.push('The policy matches Secrets, which this check does not read.')
     if (resources.length === 0 && changes.length > 0) gaps.push('The policy matches no objects to audit.')
     return toReadiness(states, impact, gaps)

@@ -1,7 +1,15 @@
 import { type ReactNode, useState } from 'react'
 import { showRollout } from '#renderer/components/panels/rollout.ts'
-import { Banner, Checkbox, DataTable, RadioGroup, SearchSelect } from '#renderer/components/ui/index.ts'
-import { Status, type StatusProps } from '#renderer/components/view/Status.tsx'
+import {
+  Banner,
+  Button,
+  Checkbox,
+  DataTable,
+  RadioGroup,
+  ScrollRegion,
+  SearchSelect,
+} from '#renderer/components/ui/index.ts'
+import { Status } from '#renderer/components/view/Status.tsx'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import type { NamespaceReadiness, RolloutRequest } from '#shared/ipc/index.ts'
 import { toListEntries } from '#shared/policy/catalog/catalog.ts'
@@ -24,8 +32,8 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
   const [mode, setMode] = useState<(typeof modes)[number]['id']>('selected')
   const [selection, setSelection] = useState<string[] | null>(null)
   const rows = value?.namespaces ?? []
-  const namespaces =
-    selection ?? rows.filter(row => row.name && getStatus(row).label === 'Ready').map(row => row.name)
+  const ready = rows.filter(isReady).map(row => row.name)
+  const namespaces = selection ?? ready
   const change =
     mode === 'selected'
       ? { type: 'denyIn' as const, namespaces }
@@ -44,7 +52,7 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
   const columns = [
     { title: 'Namespace', cell: renderName },
     { title: 'Now', cell: ({ state }: NamespaceReadiness) => state && coverageLabels[state] },
-    { title: 'Existing objects', cell: (row: NamespaceReadiness) => <Status {...getStatus(row)} /> },
+    { title: 'Existing objects', cell: renderStatus },
   ]
   const notice = error?.message ?? (isLoading ? 'Auditing…' : value?.gaps.slice(0, 3).join(' '))
   return (
@@ -52,18 +60,26 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
       {policy === undefined && <PolicySelect context={context} />}
       <RadioGroup label="Action" options={modes} value={mode} onChange={setMode} />
       {notice && <Banner tone="unknown">{notice}</Banner>}
-      <div className={styles.namespaces} hidden={rows.length === 0}>
-        <DataTable caption="Namespaces" columns={columns} rows={rows} />
+      <div className="row" hidden={mode !== 'selected' || rows.length === 0}>
+        <span className="hint-text grow">{`${namespaces.length} of ${rows.filter(row => row.name).length} selected`}</span>
+        <Button onPress={() => setSelection(ready)}>Select ready</Button>
+        <Button onPress={() => setSelection([])}>Select none</Button>
       </div>
+      <ScrollRegion className={styles.namespaces} aria-label="Readiness" hidden={rows.length === 0}>
+        <DataTable caption="Namespaces" columns={columns} rows={rows} />
+      </ScrollRegion>
     </ChangeDialog>
   )
 }
 
-function getStatus({ violations, isPartial, state }: NamespaceReadiness): StatusProps {
-  if (violations > 0)
-    return { tone: 'warning', label: `${isPartial ? 'At least ' : ''}${pluralize(violations, 'violation')}` }
-  if (isPartial) return { tone: 'unknown', label: 'Unknown' }
-  return state === 'enforced' ? { tone: 'unknown', label: 'No change' } : { tone: 'good', label: 'Ready' }
+const isReady = ({ name, violations, isPartial, state }: NamespaceReadiness): boolean =>
+  name !== '' && violations === 0 && !isPartial && state !== 'enforced'
+
+function renderStatus({ violations, isPartial, state }: NamespaceReadiness): ReactNode {
+  const count = pluralize(violations, 'violation')
+  if (violations > 0) return <Status tone="warning" label={isPartial ? `At least ${count}` : count} />
+  if (isPartial) return <Status tone="unknown" label="Unknown" />
+  return state === 'enforced' ? 'No change' : <Status tone="good" label="Ready" />
 }
 
 function PolicySelect({ context }: EnforceDialogProps): ReactNode {

@@ -26,7 +26,7 @@ export function ExceptionDialog({
   const { policy, ...target } = subject
   const { kind, namespace, name } = target.object
   const scopes = [
-    { id: 'workload', label: `${kind} ${name}`, detail: 'With its controller and what that creates' },
+    { id: 'workload', label: `${kind} ${name}`, detail: 'Includes its Pods, if it has any' },
     { id: 'namespace', label: `Namespace ${namespace}` },
   ] as const
   const change = { ...target, type: 'exempt', scope, reason } as const
