@@ -19,6 +19,9 @@ describe.runIf(isSoak).each([
   beforeAll(async () => {
     cluster = await startCluster({ nodes: 1 })
     controller = await start(cluster)
+    // Kyverno reports a policy as not ready unless its reports controller can read the matched kinds.
+    const account = '--serviceaccount=kyverno:kyverno-reports-controller'
+    await cluster.kubectl(['create', 'clusterrolebinding', 'reports', '--clusterrole=cluster-admin', account])
     scenario = await RolloutScenario.start(cluster)
   }, timeout)
 

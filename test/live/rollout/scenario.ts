@@ -128,7 +128,7 @@ export class RolloutScenario {
       denied: listed('denied', 'podsDenied'),
       allowed: listed('allowed'),
       unknown: listed('unknown'),
-    }).toEqual({
+    }, JSON.stringify([plan.steps.map(({ title }) => title), effects])).toEqual({
       denied: expected.filter(name => !this.#denied.includes(name)).sort(),
       allowed: this.#denied.filter(name => !expected.includes(name)).sort(),
       unknown: [],

@@ -30,7 +30,12 @@ export function createRolloutHandlers(deps: AuditDependencies, writes: Writes): 
     'rollout.readiness': (target, signal) => checkReadiness(deps, target, signal),
     'rollout.check': async (request, signal) => {
       const { changes, warning } = await build(request, signal)
-      return [...new Set(changes.flatMap(getOwnerWarnings)), ...(warning ? [warning] : [])]
+      const snapshotWarning =
+        deps.isSnapshot(request.context) &&
+        'A snapshot may be incomplete or outdated. Save the change, and compare it with the cluster.'
+      return [...new Set(changes.flatMap(getOwnerWarnings)), warning, snapshotWarning].flatMap(
+        text => text || [],
+      )
     },
     'rollout.plan': async (request, signal) => {
       const { title, changes, warning } = await build(requireReason(request), signal)

@@ -11,7 +11,7 @@ export async function readLoaded<T>(
 ): Promise<T> {
   const attempt = async (liveSources: Sources): Promise<PromiseSettledResult<T> | null> => {
     let isLoading = false
-    const sources = mapSources(deps.sourcesFor(context, liveSources), list => {
+    const sources = mapSources(liveSources, list => {
       isLoading ||= list.state === 'loading'
       return list
     })

@@ -29,7 +29,7 @@ export async function checkReadiness(
       before,
       after: after && stripServerMetadata(after),
     }))
-    return { names, changes, states: readStates(policy, names, sources) }
+    return { names, changes, states: readStates(policy, names, deps.sourcesFor(context, sources)) }
   })
   const api = deps.contexts.get(context)
   const owners = new OwnerIndex({ ...deps, api })
