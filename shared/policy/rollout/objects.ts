@@ -1,7 +1,14 @@
 import type { EngineObjects } from '#shared/admission/engines/model.ts'
 import { valueAt, withoutValue, withValue } from '#shared/diff/index.ts'
 import { appError } from '#shared/errors/index.ts'
-import { type FieldPath, isEqual, type KubeObject, listObjects, listOf } from '#shared/kube/index.ts'
+import {
+  type FieldPath,
+  getListError,
+  isEqual,
+  itemsOf,
+  type KubeObject,
+  listOf,
+} from '#shared/kube/index.ts'
 import { hashText } from '#shared/text/index.ts'
 import { getOriginalName } from '../audit/copies.ts'
 import type { Changes, Exemption } from './types.ts'
@@ -10,9 +17,10 @@ export const nameLabel = 'kubernetes.io/metadata.name'
 
 /** @throws AppError unless the list is complete, because a change built from part of it could be wrong */
 export function listAll(source: EngineObjects, group: string, kind: string, namespace = ''): KubeObject[] {
-  const list = listObjects(source, { group, version: '', kind }, namespace)
-  if (list.state === 'known' && list.error === undefined) return [...list.items]
-  throw appError('denied', `Could not list all ${kind} objects. ${list.error?.message ?? ''}`)
+  const list = source.objects({ group, version: '', kind, namespace, name: '' })
+  const error = list.state === 'loading' ? { message: 'They are still loading.' } : getListError(list)
+  if (error === null) return [...itemsOf(list)]
+  throw appError('denied', `Could not list all ${kind} objects. ${error.message}`)
 }
 
 /** Returns the object with this name or, for a copy, its original. @throws AppError `gone` */

@@ -183,6 +183,21 @@ describe('ClusterPolicy', () => {
   })
 })
 
+test('extends the exceptions of a ValidatingPolicy to its copy, before it creates the copy', () => {
+  const [apiVersion, kind] = ['policies.kyverno.io/v1', 'ValidatingPolicy']
+  const exception = (name: string): KubeObject =>
+    make(apiVersion, 'PolicyException', { name, namespace: 'shop' }, { policyRefs: [{ kind, name }] })
+  const changes = rolloutOf([
+    make(apiVersion, kind, { name: 'p' }, { validationActions: ['Audit'] }),
+    exception('p'),
+    exception('other'),
+  ]).denyIn(['shop'])
+  expect(changes.map(({ after }) => after)).toMatchObject([
+    { spec: { policyRefs: [{ name: 'p' }, { name: 'p-enforced' }] } },
+    { metadata: { name: 'p-enforced' }, spec: { validationActions: ['Deny', 'Audit'] } },
+  ])
+})
+
 describe('Gatekeeper', () => {
   const template = make(
     'templates.gatekeeper.sh/v1',

@@ -124,11 +124,14 @@ export class RolloutScenario {
         .flatMap(({ causes }) => causes.flatMap(cause => cause.examples))
       return [...new Set(examples.map(({ ref }) => `${ref.namespace}/${ref.name}`))].sort()
     }
-    expect({
-      denied: listed('denied', 'podsDenied'),
-      allowed: listed('allowed'),
-      unknown: listed('unknown'),
-    }, JSON.stringify([plan.steps.map(({ title }) => title), effects])).toEqual({
+    expect(
+      {
+        denied: listed('denied', 'podsDenied'),
+        allowed: listed('allowed'),
+        unknown: listed('unknown'),
+      },
+      plan.title,
+    ).toEqual({
       denied: expected.filter(name => !this.#denied.includes(name)).sort(),
       allowed: this.#denied.filter(name => !expected.includes(name)).sort(),
       unknown: [],

@@ -1,0 +1,36 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+import { waitUntilReady } from '#main/cli/ready.ts'
+import { deployment, nativeCase } from '#test/live/rollout/objects.ts'
+import { createEngine } from './engine.ts'
+
+test('saves an exception from a snapshot, and warns that the snapshot may be outdated', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'rollout-'))
+  const file = join(folder, 'cluster.json')
+  const items = [...nativeCase.objects, deployment('shop', 'web')]
+  writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+  const engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
+  try {
+    const api = await engine.contexts.open(await engine.snapshots.add([file], { persist: false }))
+    await waitUntilReady(api)
+    const object = { apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web' }
+    const change = { type: 'exempt', scope: 'workload', object, reason: 'Ticket 42' } as const
+    const request = { context: api.context, policy: nativeCase.policy, change }
+    const { signal } = new AbortController()
+    expect(await engine.handlers['rollout.check'](request, signal)).toEqual([
+      expect.stringContaining('snapshot'),
+    ])
+    const { path } = await engine.handlers['rollout.save']({ ...request, folder }, signal)
+    const { metadata, spec } = parse(readFileSync(path, 'utf8'))
+    expect(Object.values(metadata.annotations)).toEqual(['Ticket 42'])
+    expect(spec.matchConditions[0].expression).toContain('owner.name == "web"')
+    const { namespaces } = await engine.handlers['rollout.readiness'](request, signal)
+    expect(namespaces.filter(({ isPartial }) => !isPartial)).toEqual([])
+  } finally {
+    await engine.close()
+    rmSync(folder, { recursive: true })
+  }
+})
