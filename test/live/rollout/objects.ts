@@ -167,6 +167,32 @@ export const kyvernoCases: readonly RolloutCase[] = [
   }),
 ]
 
+/** Moves a case's policy into `ro-a`. */
+function toNamespaced(test: RolloutCase, kind: string, resources: string): RolloutCase {
+  const policy = { ...test.policy, kind, namespace: 'ro-a' }
+  const metadata = { name: policy.name, namespace: policy.namespace }
+  return {
+    ...test,
+    title: kind,
+    policy,
+    resources,
+    objects: test.objects.map(item => ({ ...item, kind, metadata })),
+  }
+}
+
+export const namespacedCases: readonly RolloutCase[] = [
+  toNamespaced(
+    celCase('', 'no-legacy-here', [rule('', 'pods')], hasNoHostIpc),
+    'NamespacedValidatingPolicy',
+    'namespacedvalidatingpolicies,policyexceptions.policies.kyverno.io',
+  ),
+  toNamespaced(
+    classicCase('', 'no-legacy-here', { pattern }),
+    'Policy',
+    'policies.kyverno.io,policyexceptions.kyverno.io',
+  ),
+]
+
 function gatekeeperCase(title: string, kind: string, target: object): RolloutCase {
   const name = kind.toLowerCase()
   const kinds = [

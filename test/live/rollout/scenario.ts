@@ -1,4 +1,5 @@
 /** Applies Enforce and Add exception, and compares each review's impact with dry runs on the API server. */
+import { setTimeout } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { withoutValue } from '#shared/diff/index.ts'
@@ -7,6 +8,7 @@ import { fieldsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts
 import type { RolloutPolicy } from '#shared/policy/rollout/types.ts'
 import { ApiServer } from '../../admission/server.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
+import { isSoak } from '../../support/soak.ts'
 import { eventually } from '../operationsEngine.ts'
 import { startWriteHarness, type WriteHarness } from '../writesEngine.ts'
 import { cronJobs, namespaces, type RolloutCase, scopeLabel, workloads } from './objects.ts'
@@ -143,6 +145,11 @@ export class RolloutScenario {
 
   async expectDenied(expected: readonly string[]): Promise<void> {
     await expect.poll(() => this.#findDenied(), { timeout, interval: 300 }).toEqual(expected.toSorted())
+    if (isSoak) {
+      // The controllers update their generated policies later, which must not change the result.
+      await setTimeout(3000)
+      expect(await this.#findDenied()).toEqual(expected.toSorted())
+    }
     this.#denied = expected
   }
 
