@@ -21,7 +21,7 @@ import styles from './Rollout.module.css'
 
 const modes = [
   { id: 'selected', label: 'Deny in selected namespaces' },
-  { id: 'Deny', label: 'Deny everywhere', detail: 'Includes future namespaces' },
+  { id: 'Deny', label: 'Deny everywhere', detail: 'Wherever the policy applies' },
   { id: 'Warn', label: 'Warn everywhere' },
 ] as const
 
@@ -84,7 +84,9 @@ function renderStatus({ violations, isPartial, state }: NamespaceReadiness): Rea
 
 function PolicySelect({ context }: EnforceDialogProps): ReactNode {
   const policies = useStream('admission.catalog', { context }).value?.policies ?? []
-  const entries = policies.filter(({ kind }) => hasRollout(kind)).flatMap(toListEntries)
+  const entries = policies
+    .filter(({ kind, bindings }) => hasRollout(kind) && bindings.length > 0)
+    .flatMap(toListEntries)
   const options = entries.map(({ key, name, policy }) => ({ id: key, label: name, detail: policy.kind }))
   const select = (id: string): void => {
     const entry = entries.find(({ key }) => key === id)
