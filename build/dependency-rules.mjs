@@ -15,7 +15,7 @@ const layers = {
   'main/features/resources': [],
   renderer: ['platform', 'routing', 'components', 'features', 'shell'],
   'renderer/platform': ['bridge jsx', 'live', 'keys'],
-  'renderer/components': ['ui', 'cel', 'charts diff panels problems yaml', 'graph table', 'matrix view'],
+  'renderer/components': ['ui', 'cel', 'charts diff panels yaml', 'graph problems table', 'matrix view'],
   'renderer/features': [],
   shared: [
     'errors text',
