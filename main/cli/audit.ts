@@ -33,6 +33,7 @@ import {
   withInputOptions,
 } from './input.ts'
 import { defaultNamespace } from './namespace.ts'
+import { printProgressLine } from './progress.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
@@ -192,7 +193,7 @@ function createFindingLocator(
 
 function printProgress({ state, done, total }: AuditView): void {
   if (state === 'running')
-    console.error(`${done.toLocaleString('en')} of ${total.toLocaleString('en')} objects …`)
+    printProgressLine(`${done.toLocaleString('en')} of ${total.toLocaleString('en')} objects …`)
 }
 
 /**

@@ -1,3 +1,5 @@
+import { getToolCallLimits } from './toolCall.ts'
+
 /** Delay before progress is first shown, and between updates. */
 const intervalMs = 250
 
@@ -30,4 +32,9 @@ export function startProgress(
       if (isShown) rewriteLine('')
     },
   }
+}
+
+/** Prints nothing in a tool call, where the line would be read as part of the result. */
+export function printProgressLine(text: string): void {
+  if (getToolCallLimits() === undefined) console.error(text)
 }

@@ -6,6 +6,7 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import { startEngine } from './engine.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
 import type { GlobalOptions } from './flags.ts'
+import { printProgressLine } from './progress.ts'
 import { chooseContexts, waitUntilReady } from './ready.ts'
 import { addSnapshot, formatSnapshotProblems } from './snapshot.ts'
 import { hangingIndent, printError } from './terminal.ts'
@@ -95,7 +96,7 @@ export async function openEntry(engine: Engine, entry: ContextEntry): Promise<Ap
   const progressTimer = setTimeout(() => {
     // Do not interrupt an exec plugin's interactive prompt.
     if (!engine.signIns.running.get().some(({ isInteractive }) => isInteractive))
-      console.error(progressMessage)
+      printProgressLine(progressMessage)
   }, progressDelayMs)
   try {
     const api = await engine.contexts.open(entry.id)

@@ -135,6 +135,7 @@ export async function expectSameAsCli(
   expect(texts[0]).toBe(cli.stdout)
   expect(texts[0]).toContain(contains)
   expect(texts[1]).toMatch(new RegExp(`^Exit code ${cli.code}\\b`))
+  expect(texts[1]).not.toMatch(/ …$/m)
   expect(isError).toBe(false)
   for (const value of secretValues) expect(texts.join()).not.toContain(value)
 }
