@@ -93,7 +93,7 @@ function randomWorkload(metadata: KubeObject['metadata'], random: Random): KubeO
       { runAsNonRoot: true },
       { runAsUser: 0 },
       { seccompProfile: { type: 'RuntimeDefault' } },
-      { sysctls: [{ name: 'net.ipv4.tcp_rmem', value: '1' }] },
+      { sysctls: [{ name: 'kernel.msgmax', value: '1' }] },
     ),
     volumes: maybe<object>(
       [{ name: 'data', emptyDir: {} }],

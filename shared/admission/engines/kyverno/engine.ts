@@ -1,5 +1,5 @@
 import { once } from '#shared/async/index.ts'
-import { printYaml } from '#shared/diff/index.ts'
+import { needsQuotes, yamlKey, yamlScalar } from '#shared/diff/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { matchAll } from '../matcher.ts'
 import type { EnginePolicy, EngineResource, EngineResult, PolicyEngine, Readiness } from '../model.ts'
@@ -72,6 +72,14 @@ const messageOf = ({ messages = [] }: EngineResult): string => messages.join('; 
 const formatCelMessage = (result: EngineResult): string =>
   `Policy ${result.policy.ref.name} ${result.outcome === 'fail' ? 'failed' : 'error'}: ${messageOf(result)}`
 
+/** Go's YAML library prefers single quotes. */
+function formatRuleDenial(result: EngineResult): string {
+  const text = messageOf(result)
+  const isSingleQuoted = needsQuotes(text) && /^[ -~]+$/.test(text)
+  const scalar = isSingleQuoted ? `'${text.replaceAll("'", "''")}'` : yamlScalar(text)
+  return `  ${yamlKey(result.ruleName ?? '')}: ${scalar}\n`
+}
+
 /** Source: kyverno, pkg/webhooks/utils/block.go and pkg/webhooks/resource/vpol. */
 const respond: PolicyEngine['buildResponse'] = (results, { kind, namespace, name, operation }) => {
   const failed = results.filter(({ outcome }) => outcome === 'fail' || outcome === 'error')
@@ -87,11 +95,9 @@ const respond: PolicyEngine['buildResponse'] = (results, { kind, namespace, name
   const legacyDenials = denied.filter(({ policy }) => isLegacy(policy))
   if (legacyDenials.length === 0)
     return { denial: { code: 400, message: denied.map(formatCelMessage).join('; ') }, warnings }
-  const byPolicy = [...Map.groupBy(legacyDenials, ({ policy }) => policy.ref.name)].map(
-    ([policy, rules]) =>
-      [policy, Object.fromEntries(rules.map(result => [result.ruleName ?? '', messageOf(result)]))] as const,
-  )
-  const denialsYaml = printYaml(Object.fromEntries(byPolicy))
+  const denialsYaml = [...Map.groupBy(legacyDenials, ({ policy }) => policy.ref.name)]
+    .flatMap(([policy, rules]) => [`${yamlKey(policy)}:\n`, ...rules.map(formatRuleDenial)])
+    .join('')
   // The options object of a connection has no name.
   const resource = `${kind.kind}/${namespace}/${operation === 'CONNECT' ? '' : name}`
   const message = `\n\nresource ${resource} was blocked due to the following policies \n\n${denialsYaml}`

@@ -28,9 +28,7 @@ export interface ConditionsResult {
 function evaluateCondition(condition: Fields, field: string, scope: Scope): ConditionResult {
   const firstRead = scope.reads.length
   const [key, value] = (['key', 'value'] as const).map(side => {
-    const raw = condition[side] ?? null
-    // Only the integers inside a list or mapping stay int64.
-    const operand = typeof raw === 'object' ? withInt64(raw) : raw
+    const operand = withInt64(condition[side] ?? null)
     return wrapErrors(`failed to substitute variables in condition ${side}`, () => substitute(operand, scope))
   })
   const isTrue = applyOperator(textAt(condition, 'operator'), key, value, scope.budget)

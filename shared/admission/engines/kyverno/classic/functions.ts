@@ -143,6 +143,7 @@ const arithmetic = (name: string): Definition => ['any any', calculate.bind(null
 const compareItems = (a: string | number, b: string | number): number =>
   typeof a === 'string' ? compareUtf8(a, String(b)) : a - Number(b)
 
+/** `max_by`, `min_by` and `sort_by` are left out, because the library's results differ from the fork's. */
 const definitions: Readonly<Record<string, Definition>> = {
   abs: ['number'],
   avg: ['array[number]'],
@@ -152,12 +153,9 @@ const definitions: Readonly<Record<string, Definition>> = {
   keys: ['object'],
   length: ['string|array|object'],
   map: ['expref array'],
-  max_by: ['array expref'],
   merge: [''],
-  min_by: ['array expref'],
   not_null: [''],
   reverse: ['array|string'],
-  sort_by: ['array expref'],
   starts_with: ['string string'],
   to_array: ['any'],
   type: ['any'],

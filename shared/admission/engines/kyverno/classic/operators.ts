@@ -41,7 +41,7 @@ function compareOrder(key: unknown, value: unknown): number | null {
   const [quantity, other] = [toQuantity(key), toQuantity(value)]
   if (quantity !== null && other !== null) return compareQuantities(quantity, other)
   const [a, b] = [toNumber(key), toNumber(value)]
-  if (a !== null) return b === null ? null : (compareDurations(a, value) ?? a - b)
+  if (a !== null) return b === null ? compareDurations(a, value) : a - b
   return typeof key === 'string' && typeof value === 'string' ? compareSemver(key, value) : null
 }
 

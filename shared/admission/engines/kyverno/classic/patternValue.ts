@@ -76,6 +76,7 @@ function compare(
 export function matchesValue(value: unknown, pattern: unknown, budget: Budget): boolean {
   if (value === pattern) return true
   if (pattern === null) return !value
+  if (typeof pattern === 'bigint' && typeof value === 'string' && !/^[+-]?\d+$/.test(value)) return false
   if (isNumeric(pattern)) return Number(pattern) === (isNumeric(value) ? Number(value) : toFloat(value))
   if (typeof pattern !== 'string') return false
   budget.spendText(pattern.length)

@@ -60,6 +60,7 @@ describe('patterns', () => {
     ['!a', undefined, 'fail'],
     ['*', undefined, 'fail'],
     [3, '3', 'pass'],
+    [3, '3.0', 'fail'],
     [false, undefined, 'fail'],
     ['false', false, 'pass'],
     [null, 0, 'pass'],
@@ -118,6 +119,7 @@ describe('conditions', () => {
     ['a', 'NotIn', ['b'], true],
     ['1.10.0', 'GreaterThan', '1.9.0', true],
     ['500m', 'LessThan', '1', true],
+    ['1', 'LessThan', '1h', true],
     [90, 'DurationGreaterThan', '1m', true],
   ])('%j %s %j is %s', (key, operator, value, isTrue) => {
     expect(run(deny(key, operator, value))?.outcome).toBe(isTrue ? 'fail' : 'pass')

@@ -14,6 +14,7 @@ import {
   type PatternMismatch,
 } from './pattern.ts'
 import { ObjectRequired, Scope } from './scope.ts'
+import { withInt64 } from './values.ts'
 import { substitute } from './variables.ts'
 
 export interface Validation {
@@ -89,13 +90,14 @@ export class Validator {
   #checkPatterns(block: Block, key: string): Validation {
     const { spec, scope, element } = block
     const field = `${block.field}.${key}`
+    const isAny = key === 'anyPattern'
+    const template = isAny ? spec[key] : withInt64(spec[key])
     const patterns =
       (block === this.#root ? this.#rootPatterns : undefined) ??
-      wrapErrors('variable substitution failed', () => substitute(spec[key], scope))
+      wrapErrors('variable substitution failed', () => substitute(template, scope))
     if (block === this.#root) this.#rootPatterns = patterns
     if (element === undefined && scope.isDelete) return skip(field, 'Patterns do not apply to a deletion.')
     if (element === undefined && !scope.context.request.isObjectKnown) throw new ObjectRequired()
-    const isAny = key === 'anyPattern'
     if (isAny && listOf(patterns).length === 0) throw new Undetermined('anyPattern has no patterns.')
     const subject = element ?? at(scope.variables, 'request', 'object')
     const mismatches = []

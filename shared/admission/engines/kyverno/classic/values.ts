@@ -26,7 +26,7 @@ export function toSeconds(value: unknown): number | null {
 
 /** Like `fmt.Sprint`, which prints a float64 of one million as `1e+06`. */
 export const sprint = (value: unknown): string =>
-  typeof value === 'number' ? printDouble(value) : formatGoValue(value)
+  formatGoValue(mapLeaves(value, leaf => (typeof leaf === 'number' ? printDouble(leaf) : leaf)))
 
 /** Copies only the lists and mappings that change, so that the others can still be found in the object. */
 function mapLeaves(value: unknown, convert: (leaf: unknown) => unknown, depth = 0): unknown {
@@ -42,9 +42,11 @@ function mapLeaves(value: unknown, convert: (leaf: unknown) => unknown, depth = 
 const int64Copies = new WeakMap<object, unknown>()
 const toInt64 = (leaf: unknown): unknown => (Number.isInteger(leaf) ? BigInt(leaf as number) : leaf)
 
-/** Converts integers as Kubernetes decodes JSON. */
-export const withInt64 = (value: object | null): unknown =>
-  value && getOrCreate(int64Copies, value, () => mapLeaves(value, toInt64))
+/** Converts the integers in a list or mapping as Kubernetes decodes JSON. */
+export const withInt64 = (value: unknown): unknown =>
+  typeof value === 'object' && value
+    ? getOrCreate(int64Copies, value, () => mapLeaves(value, toInt64))
+    : value
 
 /** Converts integers as Go decodes JSON. */
 export const withFloats = (value: unknown): unknown =>
