@@ -12,6 +12,7 @@ const shouldSkipOpa = findOpa('', process.env.PATH ?? '') === null && process.en
 test.for([
   ['kyverno', { allowed: 135, denied: 57, unknown: 8 }, 113],
   ['gatekeeper', { allowed: 164, denied: 29, unknown: 7 }, 122],
+  ['kyverno-classic', { allowed: 95, denied: 205 }, 207],
   ['kyverno-exceptions', { allowed: 143, denied: 57 }, 57],
   ['kyverno-subresources', { allowed: 77, denied: 23 }, 31],
   ['gatekeeper-expansion', { allowed: 167, denied: 33 }, 46],
