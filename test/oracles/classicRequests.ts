@@ -77,7 +77,7 @@ function randomContainer(name: string, { pick, maybe }: Random): object {
       { limits: { memory: pick('512Mi', '1536Mi') } },
       { requests: { memory: '256Mi' }, limits: { memory: '512Mi' } },
     ),
-    securityContext: pick(undefined, securityContext, restricted),
+    securityContext: pick<object | undefined>(undefined, securityContext, restricted),
   }
 }
 
