@@ -22,6 +22,8 @@ const operations = ['CREATE', 'UPDATE']
 
 type AddObject = (kind: SampleKindName, namespace: string, name: string, content: ObjectFields) => KubeObject
 
+const catalogMessage = 'The data set is not in the catalog.'
+
 export function addEnginePolicies(builder: SampleBuilder): void {
   const created = builder.ago(30 * dayMs)
   const add: AddObject = (kind, namespace, name, content) => {
@@ -56,13 +58,13 @@ export function addEnginePolicies(builder: SampleBuilder): void {
     result: 'skip',
     message: 'rule is skipped due to policy exception: labs/old-report',
   })
-  addReport(builder, datasets, {
-    policy: 'require-data-class',
-    rule: 'check-label',
-    source: 'kyverno',
-    result: 'fail',
-    message: engineMessages.dataClass,
-  })
+  const dataClass = { policy: 'require-data-class', source: 'kyverno', result: 'fail' }
+  addReport(
+    builder,
+    datasets,
+    { ...dataClass, rule: 'check-label', message: engineMessages.dataClass },
+    { ...dataClass, rule: 'check-catalog', message: catalogMessage },
+  )
 }
 
 function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
@@ -98,17 +100,27 @@ function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
     },
   })
   addMutatingPolicy(add, makeMatchConstraints('apps', 'deployments'), status)
+  const match = { any: [{ resources: { kinds: ['ConfigMap'], namespaces: ['labs'], operations } }] }
   add('ClusterPolicy', '', 'require-data-class', {
     spec: {
       rules: [
         {
           name: 'check-label',
-          match: { any: [{ resources: { kinds: ['ConfigMap'], namespaces: ['labs'], operations } }] },
+          match,
           validate: {
             failureAction: 'Enforce',
             message: 'ConfigMaps need a data-class label.',
             pattern: { metadata: { labels: { 'data-class': '?*' } } },
           },
+        },
+        // Gatehouse does not evaluate this rule, because it calls a service.
+        {
+          name: 'check-catalog',
+          match,
+          context: [
+            { name: 'entry', apiCall: { service: { url: 'http://catalog.labs/{{ request.name }}' } } },
+          ],
+          validate: { message: catalogMessage, pattern: { metadata: { name: '{{ entry.name }}' } } },
         },
       ],
     },
@@ -213,7 +225,7 @@ function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
 function addReport(
   builder: SampleBuilder,
   object: KubeObject,
-  result: Readonly<Record<string, string>>,
+  ...results: readonly Readonly<Record<string, string>>[]
 ): void {
   const { apiVersion, kind, metadata } = object
   const { name, namespace = '', uid = '' } = metadata
@@ -221,8 +233,12 @@ function addReport(
   const report = makeObject('PolicyReport', namespace, uid, builder.ago(30 * dayMs), {
     labels: { 'app.kubernetes.io/managed-by': 'kyverno' },
     scope: { apiVersion, kind, namespace, name, uid },
-    results: [{ ...result, scored: true, timestamp: { seconds: scannedAt / 1000, nanos: 0 } }],
-    summary: { pass: 0, fail: 0, warn: 0, error: 0, skip: 0, [result.result ?? '']: 1 },
+    results: results.map(item => ({
+      ...item,
+      scored: true,
+      timestamp: { seconds: scannedAt / 1000, nanos: 0 },
+    })),
+    summary: { pass: 0, fail: 0, warn: 0, error: 0, skip: 0, [results[0]?.result ?? '']: results.length },
   })
   builder.apply(report, { manager: 'reports-controller', time: scannedAt })
 }
