@@ -2,7 +2,7 @@ import type { EngineObjects } from '#shared/admission/engines/model.ts'
 import { fieldsOf, isEqual, listAt, textAt } from '#shared/kube/index.ts'
 import { type ActionFields, ActionPair, toDenyCopyName, validationActionFields } from './denyCopy.ts'
 import { writeException } from './kyvernoException.ts'
-import { findOriginal, listAll, setField, toChanges, toExceptionName } from './objects.ts'
+import { findOriginal, listAll, setField, toChanges, toExceptionName, withReason } from './objects.ts'
 import type { Changes, Rollout, RolloutPolicy } from './types.ts'
 import { toCelCondition } from './workload.ts'
 
@@ -45,7 +45,11 @@ export function createCelRollout({ kind, ...target }: RolloutPolicy, source: Eng
     exempt: exemption => {
       const matchConditions = [{ name: toExceptionName(exemption), expression: toCelCondition(exemption) }]
       const spec = { policyRefs: names.map(name => ({ kind, name })), matchConditions }
-      return writeException({ group, policy: name, spec }, exemption, source)
+      const result = writeException({ group, policy: name, spec }, exemption, source)
+      if (target.namespace === '') return result
+      // Kyverno 1.19 reloads the exceptions of a namespaced policy only when that policy changes.
+      const reload = toChanges(pair.original, withReason(pair.original, exemption))
+      return { ...result, changes: [...result.changes, ...reload] }
     },
   }
 }

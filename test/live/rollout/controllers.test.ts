@@ -35,7 +35,7 @@ describe.runIf(isSoak).each([
     try {
       await runRollout(scenario, item)
       const { stdout } = await cluster.kubectl(['get', 'validatingadmissionpolicybindings', '-o', 'name'])
-      expect(stdout.includes('-enforced')).toBe(item.title.includes('generates'))
+      expect(stdout.includes('no-legacy')).toBe(item.title.includes('generates'))
     } finally {
       await scenario.remove(item)
     }

@@ -193,19 +193,31 @@ export const namespacedCases: readonly RolloutCase[] = [
   ),
 ]
 
-function gatekeeperCase(title: string, kind: string, target: object): RolloutCase {
+function gatekeeperCase(
+  title: string,
+  kind: string,
+  target: object,
+  matchesClusterScope = true,
+): RolloutCase {
   const name = kind.toLowerCase()
   const kinds = [
     {
       apiGroups: ['', 'apps', 'batch', 'scheduling.k8s.io'],
-      kinds: ['Pod', 'Deployment', 'ReplicaSet', 'Job', 'CronJob', 'PriorityClass'],
+      kinds: [
+        'Pod',
+        'Deployment',
+        'ReplicaSet',
+        'Job',
+        'CronJob',
+        ...(matchesClusterScope ? ['PriorityClass'] : []),
+      ],
     },
   ]
   return {
     title,
     policy: { kind: 'ConstraintTemplate', namespace: '', name, constraint: 'no-legacy' },
     resources: name,
-    matchesClusterScope: true,
+    matchesClusterScope,
     objects: [
       create('templates.gatekeeper.sh/v1', 'ConstraintTemplate', name, {
         crd: { spec: { names: { kind } } },
@@ -219,16 +231,24 @@ function gatekeeperCase(title: string, kind: string, target: object): RolloutCas
   }
 }
 
+const celTarget = {
+  code: [
+    {
+      engine: 'K8sNativeValidation',
+      source: { validations: [{ expression: hasNoLabel('variables.anyObject') }] },
+    },
+  ],
+}
+
 export const gatekeeperCases: readonly RolloutCase[] = [
   gatekeeperCase('constraint with Rego', 'LegacyRego', {
     rego: 'package legacy\nviolation[{"msg": "No legacy."}] { input.review.object.metadata.labels.legacy }',
   }),
-  gatekeeperCase('constraint that generates a native policy', 'LegacyCel', {
-    code: [
-      {
-        engine: 'K8sNativeValidation',
-        source: { validations: [{ expression: hasNoLabel('variables.anyObject') }] },
-      },
-    ],
-  }),
+  gatekeeperCase('constraint that generates a native policy', 'LegacyCel', celTarget),
+  gatekeeperCase(
+    'constraint whose copy also generates a native binding',
+    'LegacyWorkloads',
+    celTarget,
+    false,
+  ),
 ]
