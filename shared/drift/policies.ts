@@ -1,6 +1,6 @@
 /** The policies of all engines and the webhooks, each with the objects that decide its effect. */
 import { getNamespaceConditions, isServedBy, readEngines } from '#shared/admission/engines/engine.ts'
-import { readController } from '#shared/admission/engines/kyverno/controller.ts'
+import { type Controller, readController } from '#shared/admission/engines/kyverno/controller.ts'
 import type { EngineId, EngineObjects, EnginePolicy, EngineState } from '#shared/admission/engines/model.ts'
 import {
   type NamespaceCondition,
@@ -99,7 +99,9 @@ function toNativeSubject(reader: DriftReader, policy: KubeObject, { items, gap }
 interface Engines {
   readonly state: EngineState
   readonly source: EngineObjects
-  /** Why it is unknown whether Kyverno's flags enable exceptions. */
+  /** Null if Kyverno is not installed. */
+  readonly controller: Controller | null
+  /** Why Kyverno's flags and the name of its ConfigMap are unknown. */
   readonly flagsGap: string
 }
 
@@ -118,7 +120,9 @@ function readEngineObjects(reader: DriftReader): Engines {
     if (/(kyverno\.io|gatekeeper\.sh)$/.test(failed))
       reader.gaps.set(failed, `API discovery failed for ${failed}.`)
   const state = readEngines(source)
-  return { state, source, flagsGap }
+  const hasKyverno = state.installations.some(({ engine }) => engine === 'kyverno')
+  const controller = hasKyverno ? readController(source) : null
+  return { state, source, controller, flagsGap }
 }
 
 const kyvernoSettingPattern =
@@ -132,7 +136,10 @@ function normalizeKyvernoConfig({ data }: KubeObject): Fields {
 }
 
 /** The configuration that exempts namespaces and users from all policies of an engine. */
-function readEngineSettings(reader: DriftReader, { source }: Engines): Record<EngineId, RelatedParts> {
+function readEngineSettings(
+  reader: DriftReader,
+  { source, controller, flagsGap }: Engines,
+): Record<EngineId, RelatedParts> {
   const read = (
     domain: string,
     query: DriftQuery,
@@ -146,18 +153,13 @@ function readEngineSettings(reader: DriftReader, { source }: Engines): Record<En
     if (gap !== '') reader.gaps.set(`${query.group}/${query.kind}`, gap)
     return { parts: items.map(object => reader.toPart(object, normalize)), gap }
   }
-  const hasKyverno = source.servedApis.resources.some(info => info.group.endsWith('kyverno.io'))
-  const controller = hasKyverno ? readController(source) : null
-  const configMap = {
-    group: '',
-    kind: 'ConfigMap',
-    namespace: controller?.namespace ?? '',
-    name: controller?.configName ?? 'kyverno',
-  }
-  const kyverno = read('kyverno.io', configMap, normalizeKyvernoConfig)
+  const { namespace = '', configName } = controller ?? {}
+  const configMap = { group: '', kind: 'ConfigMap', namespace, name: configName ?? 'kyverno' }
+  const { parts, gap } = read('kyverno.io', configMap, normalizeKyvernoConfig)
+  const kyverno = { parts, gap: gap || (parts.length === 0 ? flagsGap : '') }
   // Kyverno's namespace is known only from its webhooks.
   const webhookGap = reader.getGap({ group, kind: 'ValidatingWebhookConfiguration' })
-  if (webhookGap !== '') reader.gaps.set('/ConfigMap', kyverno.gap || webhookGap)
+  if (webhookGap !== '' || kyverno.gap !== '') reader.gaps.set('/ConfigMap', kyverno.gap || webhookGap)
   const config = { group: 'config.gatekeeper.sh', kind: 'Config' }
   return { kyverno, gatekeeper: read('gatekeeper.sh', config, normalizeAdmissionObject) }
 }

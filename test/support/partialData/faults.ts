@@ -55,6 +55,8 @@ export async function startProxy(socketPath: string, fault?: Fault) {
     })
     incoming.pipe(outgoing).on('error', () => response.destroy())
   })
+  // The engine shares this process. On a busy machine, it could reuse a connection that is about to time out.
+  server.keepAliveTimeout = 0
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
