@@ -127,3 +127,43 @@ test('fails gator cases whose AdmissionReview is malformed', async () => {
   expect(stdout).toContain('The AdmissionReview of a DELETE needs request.oldObject.')
   expect(stdout).toContain('The AdmissionReview has the unknown field request.operaton.')
 })
+
+test('tests a draft on the next Pod of workloads that have no Pods', async () => {
+  const [snapshot, draft] = [join(home, 'workloads.yaml'), join(home, 'draft.yaml')]
+  const read = (name: string) => readFileSync(join(cases, 'engines', name), 'utf8')
+  const running = `${read('kyverno/deployment.yaml').replace('name: web', 'name: running')}status: {replicas: 1}`
+  writeFileSync(
+    snapshot,
+    [read('gatekeeper/cronjob.yaml'), read('kyverno/deployment.yaml'), running].join('\n---\n'),
+  )
+  writeFileSync(
+    draft,
+    `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: no-pods}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+  validations: [{expression: "object.spec.dnsPolicy != 'ClusterFirst'", message: Denied.}]`,
+  )
+  const args = [
+    'audit',
+    '-f',
+    draft,
+    '--snapshot',
+    snapshot,
+    '--assume-complete',
+    '--fail-on',
+    'error',
+    '-o',
+    'json',
+  ]
+  const { code, stdout } = await runCli(args, { home })
+  const findings = JSON.parse(stdout).findings.map(
+    ({ object, message }: { object: { name: string }; message: string }) => `${object.name}: ${message}`,
+  )
+  expect({ code, findings: findings.sort() }).toEqual({
+    code: 1,
+    findings: ['scan: New Pods: Denied.', 'web: New Pods: Denied.'],
+  })
+})

@@ -13,6 +13,7 @@ import {
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
+import { getFuturePod, toWorkloadResult } from '#shared/policy/audit/futurePods.ts'
 import { compareResults, ImpactAggregator } from '#shared/policy/audit/impact.ts'
 import { admissionKindQuery, withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
@@ -49,6 +50,9 @@ interface Scenario {
   readonly engines: EngineAuditor
 }
 
+/** The results of one object in each scenario. */
+type Results = Readonly<Record<'native' | 'engines', readonly ObjectAuditResult[]>>
+
 const resourceKey = ({ group, resource }: ResourceInfo): string => `${group}/${resource}`
 
 /** Audits batches of objects in a worker, optionally for a policy `draft` or planned writes (`review`). */
@@ -66,6 +70,10 @@ export class AuditRun {
   readonly #byKind = new Map<string, ResourceInfo>()
   #resources: readonly ResourceInfo[] = []
   #engineResources: readonly string[] = []
+  /** The Pod resource, if the next Pods of workloads are checked too. */
+  #futurePods: ResourceInfo | undefined
+  /** The workload resources that are read only for their next Pods. */
+  #templateResources: readonly ResourceInfo[] = []
   #enginePolicyNames: readonly string[] = []
   #policyCount = 0
   #skipsSecrets = false
@@ -101,6 +109,10 @@ export class AuditRun {
     const rules = scenarios.flatMap(({ engines }) => engines.resourceRules)
     const engineOnly = getEngineResources(cluster, rules).filter(info => !byKey.has(resourceKey(info)))
     for (const info of engineOnly) byKey.set(resourceKey(info), info)
+    this.#futurePods = scenarios.length > 1 && !this.#comparer ? byKey.get('/pods') : undefined
+    const workloads = this.#futurePods === undefined ? [] : podSecurityResources(cluster)
+    this.#templateResources = workloads.filter(info => !byKey.has(resourceKey(info)))
+    for (const info of this.#templateResources) byKey.set(resourceKey(info), info)
     // Listing Secrets raises alerts in many clusters, so skip them when previewing planned writes.
     if (review !== undefined) this.#skipsSecrets = byKey.delete('/secrets')
     this.#resources = [...byKey.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
@@ -139,9 +151,13 @@ export class AuditRun {
       if (info === undefined || this.#isCanceled() || (isWaiting && seenNamespaces.has(namespace))) return []
       const native = scenarios.map(({ auditor }) => auditor.audit(object, info))
       const engines = scenarios.map(scenario => scenario.engines.audit(object, info))
+      const pods = this.#auditFuturePod(object, scenarios, { native, engines })
       if (!isFinal && !seenNamespaces.has(namespace)) isWaiting ||= this.#isWaiting(getDependencies())
       seenNamespaces.add(namespace)
-      return [{ object, info, native, engines }]
+      return [
+        { object, info, native, engines, isFuturePod: false },
+        ...pods.map(pod => ({ object, info, ...pod, isFuturePod: true })),
+      ]
     })
     if (this.#isCanceled() || (!isFinal && this.#isWaiting(getDependencies())))
       return this.#getProgress(getDependencies())
@@ -149,13 +165,13 @@ export class AuditRun {
       return { ...this.#getProgress(getDependencies()), queries: [...regoBatches.values()] }
     for (const { engines } of scenarios) this.#engineCounter.addGaps(engines.gaps)
     const podSecurityChanges = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
-    for (const { object, info, native, engines } of results) {
+    for (const { object, info, native, engines, isFuturePod } of results) {
       if (this.#comparer !== undefined) {
         const sides = [0, -1].map(index => [native, engines].flatMap(items => items.at(index) ?? []))
         this.#comparer.add(toAuditedObject(object), sides, text => maskSecretsIn(text, [object]))
       }
       if (podSecurityChanges === undefined)
-        this.#countResults(object, info, native, engines, scenarios[0].engines)
+        this.#countResults(object, isFuturePod ? null : info, native, engines, scenarios[0].engines)
       else {
         const items = [native, engines].flatMap(([before, after]) =>
           before && after ? compareResults(before, after) : [],
@@ -164,10 +180,14 @@ export class AuditRun {
         const ownerInfo = cluster.servedApis.resources.find(
           item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
         )
-        this.#impact.add(object.kind, owner, ownerInfo ?? info, [
-          ...items,
-          ...getPodSecurityImpact(object, podSecurityChanges, cluster.minor),
-        ])
+        this.#impact.add(
+          object.kind,
+          owner,
+          ownerInfo ?? info,
+          isFuturePod
+            ? items.map(item => (item.type === 'denied' ? { ...item, type: 'podsDenied' } : item))
+            : [...items, ...getPodSecurityImpact(object, podSecurityChanges, cluster.minor)],
+        )
       }
     }
     return this.#getProgress(getDependencies())
@@ -182,9 +202,21 @@ export class AuditRun {
     return this.#engineCounter.getUnevaluatedRules(object)
   }
 
+  #auditFuturePod(workload: KubeObject, scenarios: readonly Scenario[], own: Results): readonly Results[] {
+    const info = this.#futurePods
+    const pod = info && scenarios[0] && getFuturePod(workload, scenarios[0].cluster)
+    if (!pod) return []
+    const audit = (key: 'auditor' | 'engines', results: Results['native']): Results['native'] =>
+      scenarios.map((scenario, index) =>
+        toWorkloadResult(scenario[key].audit(pod, info), toAuditedObject(workload), results[index]),
+      )
+    return [{ native: audit('auditor', own.native), engines: audit('engines', own.engines) }]
+  }
+
+  /** @param info null if the results are those of the object's next Pod */
   #countResults(
     object: KubeObject,
-    info: ResourceInfo,
+    info: ResourceInfo | null,
     native: readonly ObjectAuditResult[],
     engines: readonly ObjectAuditResult[],
     engineAuditor: EngineAuditor,
@@ -203,7 +235,8 @@ export class AuditRun {
       counter.add(maskSecretsIn(newFindings, [object]), objectCount, evaluationCount)
       this.#findings.push(...counter.findings.slice(previousCount))
     }
-    add(this.#counter, native, this.#engineResources.includes(resourceKey(info)) ? 0 : 1)
+    const isNative = info !== null && !this.#engineResources.includes(resourceKey(info))
+    add(this.#counter, native, isNative && !this.#templateResources.includes(info) ? 1 : 0)
     add(this.#engineCounter, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
   }
 

@@ -88,8 +88,7 @@ function openImpact(
 
 function buildImpact(scope: ImpactScope, audit: AuditSession, findings: FindingChanges): Impact {
   const { state, done, total, gaps, error, assumptions, engines } = audit.view()
-  const { impact, skipsSecrets, resources } = audit.impact()
-  const matchesPods = resources.some(({ group, resource }) => group === '' && resource === 'pods')
+  const { impact, skipsSecrets } = audit.impact()
   const configEffects = getConfigurationEffects(scope.changes)
   const effects = [
     ...getObjectEffects(impact),
@@ -108,11 +107,6 @@ function buildImpact(scope: ImpactScope, audit: AuditSession, findings: FindingC
         ...(engines?.gaps ?? []),
         ...findings.gaps,
         ...scope.gaps,
-        ...(matchesPods && impact.every(({ type }) => type === 'covered')
-          ? [
-              'The rules match Pods. Workloads that have no Pods now, such as CronJobs, may be affected later.',
-            ]
-          : []),
         ...(skipsSecrets
           ? ['The rules match Secrets, which a review does not read. Run an audit to check them.']
           : []),
