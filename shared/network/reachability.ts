@@ -152,8 +152,9 @@ export function getServiceTargets(
     )
     return ports.length === 0 ? [] : { peer, endpoint, ports, isProxied: !isHeadless(service) }
   })
-  return targets.length > 0
-    ? targets
+  if (targets.length > 0) return targets
+  return selectedPods.every(({ endpoint }) => endpoint.pod?.isFinished)
+    ? `Service ${namespace}/${name} selects no Pods.`
     : `Service ${namespace}/${name} selects no Pods that have its target port.`
 }
 

@@ -296,6 +296,18 @@ const otherFailures: readonly FailureCase[] = [
       spec: { defaultBackend: { service: { name: 'frontend', port: { number: 80 } } } },
     }),
   ]),
+  failureCase('targetPort', 'targetPort', /^targetPort htp of Service misnamed/, 'Service/misnamed', [
+    workload('misnamed', { ports: [{ name: 'http', containerPort: 8080 }] }),
+    object('v1', 'Service', 'misnamed', {
+      spec: { selector: { app: 'misnamed' }, ports: [{ port: 80, targetPort: 'htp' }] },
+    }),
+  ]),
+  failureCase('backend port', 'servicePort', 'Service manual has no port 9999', 'Ingress/wrong-port', [
+    object('v1', 'Service', 'manual', { spec: { ports: [{ port: 80 }] } }),
+    object('networking.k8s.io/v1', 'Ingress', 'wrong-port', {
+      spec: { defaultBackend: { service: { name: 'manual', port: { number: 9999 } } } },
+    }),
+  ]),
   failureCase('route', 'missing', 'Service backend not found', 'Service/backend', [
     object('gateway.networking.k8s.io/v1', 'HTTPRoute', 'api', {
       spec: { rules: [{ backendRefs: [{ name: 'backend', port: 80 }] }] },

@@ -169,7 +169,16 @@ describe('problems and maps on a realistic cluster', () => {
 
     it('drops a problem when it is fixed, and lists it again when it returns', async () => {
       const stream = gatehouse.client.open('graph.problems', { context, isBackground: false })
-      await kubectl(['create', 'service', 'clusterip', 'frontend', '--clusterip=None', '-n', namespace])
+      await kubectl([
+        'create',
+        'service',
+        'clusterip',
+        'frontend',
+        '--clusterip=None',
+        '--tcp=80',
+        '-n',
+        namespace,
+      ])
       // The total alone is not enough: it also drops while a crashing container restarts.
       const { problems } = await stream.until(
         value =>

@@ -31,6 +31,7 @@ export const apiVersions: Record<string, string> = {
   CronJob: 'batch/v1',
   NetworkPolicy: 'networking.k8s.io/v1',
   Ingress: 'networking.k8s.io/v1',
+  HTTPRoute: 'gateway.networking.k8s.io/v1',
   StorageClass: 'storage.k8s.io/v1',
   EndpointSlice: 'discovery.k8s.io/v1',
   Shop: 'example.com/v1',

@@ -54,7 +54,7 @@ it.each([
   ['job', 'import', '203.0.113.7', '443', 'denied'],
   ['statefulSet', 'sync', '203.0.113.7', '443', 'partial'],
   ['finished', 'report', 'db', '5432', 'denied'],
-  ['finishedBackend', 'client', 'proxy', '80', 'selects no Pods'],
+  ['finishedBackend', 'client', 'proxy', '80', 'selects no Pods.'],
   ['headless', 'client', 'shop/Service/db', '', 'allowed'],
   ['headless', 'client', 'shop/Service/db', '80', 'denied'],
   ['headless', 'client', 'shop/Service/db', '5432', 'allowed'],

@@ -24,6 +24,7 @@ import {
 } from './graphResource.ts'
 import { isRoute } from './networkSpec.ts'
 import { explainPod } from './podCauses.ts'
+import { explainBackendPort, explainTargetPort, hasOnlyNamedTargets } from './portCauses.ts'
 import type { ClusterReader } from './reader.ts'
 import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
@@ -167,7 +168,9 @@ export class Diagnosis implements RuleContext {
     const links = getRequiredLinks(resource)
     const brokenLink = links.find(link => this.reader.isMissing(link))
     if (brokenLink !== undefined) return explainMissing(resource, brokenLink)
-    if (isRoute(resource.kind)) return this.#routeCauses.explain(resource)
+    if (isRoute(resource.kind))
+      return explainBackendPort(resource, this.reader) ?? this.#routeCauses.explain(resource)
+    if (links[0] && hasOnlyNamedTargets(resource)) return explainTargetPort(resource, links[0], this.reader)
     // Mark the object as checked, so that later updates do not resolve its references again.
     const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
     const hasAllTargets = !targetIds.includes('')

@@ -131,6 +131,8 @@ function explainService(service: GraphResource, context: RuleContext): Explanati
   const link = service.links.find(({ selector }) => selector !== null)
   if (link === undefined) return null
   if (reader.isMissing(link)) return explainMissing(service, link)
+  const own = explain(service)
+  if (own?.cause.code === 'targetPort') return own
   const selected = reader.find(link).resources.toSorted(byId)
   for (const resource of selected) {
     const explanation = explain(resource)
