@@ -50,7 +50,7 @@ it('explains a connection and exits with 0 if allowed, 1 if denied, or 2 for an 
     results.push(await runOnSnapshot(`--assume-complete ${connectionFlags} ${port}`))
   expect(results.map(({ code }) => code)).toEqual([0, 1, 2])
   expect(results[0]?.stdout).toContain('TCP 5432: allowed by shop/NetworkPolicy/db spec.ingress[0]')
-  expect(results[1]?.stdout).toContain('no rule allows it in shop/NetworkPolicy/db')
+  expect(results[1]?.stdout).toContain('there is no matching rule in shop/NetworkPolicy/db')
 })
 
 it('exits with 3 (incomplete) if policies may be missing or cannot be evaluated', async () => {

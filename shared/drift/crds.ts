@@ -118,7 +118,11 @@ export function describeCrds(
     versions: null,
     'storage version': [...versions.keys()].find(name => versions.get(name)?.storage),
     ...Object.fromEntries(
-      common.map(name => [name, { served: false, ...versions.get(name), schema: null, storage: null }]),
+      common.flatMap(name =>
+        Object.entries({ served: false, ...versions.get(name), schema: null, storage: null }).map(
+          ([field, value]) => [`${name} ${field}`, value],
+        ),
+      ),
     ),
   })
   const phrases = [

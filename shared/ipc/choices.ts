@@ -7,4 +7,4 @@ export type HistoryRange = (typeof historyRanges)[number]
 
 /** What an empty or short timeline does not rule out. */
 export const timelineLimits =
-  'Deletions and removed fields are recorded only for policies, webhooks, CRDs, RBAC and namespaces. Scaling is listed only for Deployments.'
+  'Deletions and removed fields are recorded only for admission policies, webhooks, CRDs, RBAC and namespaces. Scaling is listed only for Deployments.'

@@ -218,7 +218,7 @@ export function describeDecision({ action, policies, field }: Decision, isIncomp
     return isIncomplete
       ? 'unknown, because not all policies were evaluated'
       : 'allowed, because no policy restricts it'
-  if (field === '') return 'denied, because no rule allows it in'
+  if (field === '') return 'denied, because there is no matching rule in'
   return { allow: 'allowed by', deny: 'denied by', pass: 'passed to the next tier by' }[action]
 }
 

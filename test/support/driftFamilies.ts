@@ -247,7 +247,7 @@ function crd(name: string): Family {
       [{ [`${spec} properties z`]: { type: 'string' } }, '1 extra field', kind],
       [{ [`${spec} properties b maxLength`]: 5 }, '1 field differs', kind],
       [{ 'crd spec versions 1': version }, 'extra version v2', kind],
-      [{ 'crd spec versions 0 served': false }, 'served false here, true in staging', kind],
+      [{ 'crd spec versions 0 served': false }, 'v1 served false here, true in staging', kind],
     ],
     ignored: [{ [`${spec} description`]: 'Other words.' }, { [`${spec} required`]: ['b', 'a'] }],
   }

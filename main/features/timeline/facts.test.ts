@@ -87,8 +87,8 @@ it('dates a pending deletion from the request, not from the end of the grace per
 it('lists an earlier rollout without a field manager, because the later write replaced its entry', () => {
   const deployment = read('Deployment', { managedFields: [write('argocd', 100, 'spec template')] })
   expect(describeRows(deployment, replicaSet('web-a', 10), replicaSet('web-b', 101))).toEqual([
-    'argocd: Rolled out web-b',
-    ': Rolled out web-a',
+    'argocd: Started a rollout with web-b',
+    ': Started a rollout with web-a',
   ])
 })
 
@@ -110,7 +110,9 @@ it('does not report autoscaling or the last step of a rollout as scaling', () =>
     scaleEvent(20, 'down replica set web-a from 3 to 2'),
     scaleEvent(40, 'up replica set web-b from 2 to 3'),
   ]
-  expect(describeRows(scaledBy('kubectl'), replicaSet('web-b', 10), ...steps)).toEqual([': Rolled out web-b'])
+  expect(describeRows(scaledBy('kubectl'), replicaSet('web-b', 10), ...steps)).toEqual([
+    ': Started a rollout with web-b',
+  ])
 })
 
 it("keeps another tool's write to a Helm release's object as its own change", () => {

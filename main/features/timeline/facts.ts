@@ -133,7 +133,7 @@ function readRollout(item: kube.KubeObject, link: LinkedObject): readonly Fact[]
   if (owner === undefined || !['ReplicaSet', 'ControllerRevision'].includes(link.kind)) return []
   const containers = listAt(at(item, 'data') ?? item, 'spec', 'template', 'spec', 'containers')
   const images = containers.map(container => textAt(container, 'image')).join(', ')
-  const summary = truncate(`Rolled out ${images || link.name}`, 300)
+  const summary = truncate(`Started a rollout with ${images || link.name}`, 300)
   const [time, object] = [createdAt(item), toLink(owner, link.namespace)]
   return [{ time, object, type: 'updated', source: 'rollout', manager: '', summary, related: [link] }]
 }

@@ -24,7 +24,7 @@ export function Storage() {
           onChange={recordTimeline => saveSettings({ recordTimeline })}
           description="Keeps up to 30 days, 5,000 changes and 100 MB for each context. Turning this off does not delete the recorded changes."
         >
-          Record changes to policies, webhooks, CRDs, RBAC and namespaces while a context is open
+          Record changes to admission policies, webhooks, CRDs, RBAC and namespaces while a context is open
         </Checkbox>
       </Section>
       <Snapshots />

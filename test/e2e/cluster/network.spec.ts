@@ -33,7 +33,7 @@ test('explains a connection, updates for a new policy, and previews its deletion
   try {
     await expect(result.getByRole('heading')).toHaveText('Denied')
     await expect(result).toContainText(
-      'TCP 6379: denied, because no rule allows it in NetworkPolicy shop/redis-clients',
+      'TCP 6379: denied, because there is no matching rule in NetworkPolicy shop/redis-clients',
     )
     await expectAccessible(page)
 

@@ -110,7 +110,7 @@ test('audits a draft policy', async ({ page, open }) => {
     await page.keyboard.press('ControlOrMeta+End')
     await page.keyboard.insertText('  x: [')
     await expect(page.getByText(/The audit options have changed/)).toBeVisible()
-    await page.getByRole('button', { name: 'Test draft' }).click()
+    await page.getByRole('button', { name: 'Run audit' }).click()
     await expect(page.getByRole('heading', { name: 'Invalid draft' })).toBeVisible()
   })
 
@@ -119,7 +119,7 @@ test('audits a draft policy', async ({ page, open }) => {
     await page.getByRole('textbox', { name: 'Draft YAML' }).click()
     await page.keyboard.press('ControlOrMeta+a')
     await page.keyboard.press('Delete')
-    await expect(page.getByRole('button', { name: 'Test draft' })).toBeDisabled()
+    await expect(page.getByRole('button', { name: 'Run audit' })).toBeDisabled()
     await page.keyboard.insertText(slowDraft)
     const result = page.getByRole('region', { name: 'Result' })
     await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()

@@ -108,7 +108,7 @@ test('filters and navigates the cluster map', async ({ page, open }) => {
   await test.step('links a blocked rollout to the policy that blocks it', async () => {
     await openMap(page, 'map?namespace=shop')
     await graphItem(page, /^Deployment.* catalog,/).click()
-    await expect(detailsPane(page)).toContainText('Worst downstream')
+    await expect(detailsPane(page)).toContainText('Dependencies')
     await expect(graphItem(page, /no-latest-tag/).first()).toBeAttached()
     await page.emulateMedia({ colorScheme: 'dark' })
     await expectAccessible(page)

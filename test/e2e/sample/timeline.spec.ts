@@ -11,7 +11,7 @@ test('shows what changed and which tool changed it', async ({ page, open }) => {
     await sectionTabs(page).getByRole('link', { name: 'Timeline' }).click()
     await expect(rows(page).filter({ hasText: 'owners-required' })).toContainText('kubectl-client-side-apply')
     await expect(rows(page).filter({ hasText: 'Gap' })).toContainText('Not watching')
-    await rows(page).filter({ hasText: 'Rolled out' }).click()
+    await rows(page).filter({ hasText: 'Started a rollout' }).click()
     const details = page.getByRole('complementary', { name: 'Change details' })
     await expect(details).toContainText('Field manager: argocd-controller')
     await expect(details.getByRole('link', { name: /^ReplicaSet catalog-/ })).toBeVisible()

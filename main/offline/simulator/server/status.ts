@@ -51,7 +51,7 @@ export const kindNotInSnapshot = (kind: string): StatusError =>
   new StatusError(
     404,
     notInSnapshotReason,
-    `The snapshot contains no ${kind}. They may still exist in the cluster.`,
+    `The snapshot contains no ${kind} objects. Some may exist in the cluster.`,
   )
 
 /** Rejects connections to a Pod, since no real containers are running. */

@@ -77,7 +77,7 @@ export function AuditView({ context, params }: AuditViewProps) {
             isDisabled={draft?.trim() === '' || !hasSides}
             onPress={() => startAudit(runKey, request)}
           >
-            {compare ? 'Compare' : draft === null ? 'Run audit' : 'Test draft'}
+            {compare ? 'Compare' : 'Run audit'}
           </Button>
         )}
       </div>

@@ -77,10 +77,7 @@ export function MapDetails({
             <>
               <StatusRow label="Health" status={getNodeStatus(node, loadStatus)} />
               {node.descendantHealth !== null && (
-                <StatusRow
-                  label="Worst downstream"
-                  status={toGraphStatus(node.descendantHealth, loadStatus)}
-                />
+                <StatusRow label="Dependencies" status={toGraphStatus(node.descendantHealth, loadStatus)} />
               )}
               {node.card && !node.card.isExpanded && (
                 <CollapsedCardDetails context={context} card={node.card} />

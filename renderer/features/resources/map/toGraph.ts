@@ -127,7 +127,7 @@ function getSecondaryStatus(
 ): GraphNode['secondaryStatus'] {
   if (descendantHealth !== null && descendantHealth !== 'healthy' && descendantHealth !== health.state) {
     const { text, tone } = toGraphStatus(descendantHealth, map)
-    return { text: `${text} downstream`, tone, label: 'downstream' }
+    return { text: `Dependency: ${text}`, tone, label: 'dependency' }
   }
   if (cause === null || cause.state === health.state || health.state === 'degraded') return undefined
   return { ...toGraphStatus(cause.state, map), text: cause.title, label: 'problem' }
