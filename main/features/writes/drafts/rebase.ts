@@ -35,10 +35,7 @@ export async function rebase(
     })
   const [baseObject, liveObject] = [withoutServerFields(base), withoutServerFields(live)]
   const schema = await createSchemaLookup(api)(live)
-  const merged = await worker.run(
-    { type: 'merge', text, base: baseObject, theirs: liveObject, acceptedPaths, schema },
-    signal,
-  )
+  const merged = await worker.run('merge', [text, baseObject, liveObject, acceptedPaths, schema], signal)
   if (merged === null)
     throw appError(
       'invalid',

@@ -253,7 +253,8 @@ async function computeChanges(
   const schema = await context.getSchema(result)
   const runAttribution = (admission: readonly AdmissionChange[] | null) =>
     context.worker.run(
-      { type: 'changes', live, result, attribution: { ...attribution, admissionChanges: admission }, schema },
+      'changes',
+      [{ live, result, attribution: { ...attribution, admissionChanges: admission } }, schema],
       context.signal,
     )
   const changes = await runAttribution(null)

@@ -59,7 +59,7 @@ async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker
   const parsed = []
   let totalNodes = 0
   for (const { file, text, readError } of files) {
-    const { problems, objects, values, nodeCount } = await worker.run({ type: 'read', text, isPatch: false })
+    const { problems, objects, values, nodeCount } = await worker.run('read', [text])
     const errors =
       readError === undefined
         ? problems.filter(({ severity }) => severity === 'error')

@@ -102,7 +102,7 @@ async function buildPlanInput(
   const { deps, worker } = services
   const { context, text, method } = params
   const api = deps.contexts.get(context)
-  const parsed = await worker.run({ type: 'read', text, isPatch: method.type === 'patch' }, signal)
+  const parsed = await worker.run('read', [text, method.type === 'patch'], signal)
   assertValidDocuments(parsed)
   const contextLabel = deps.contextLabel(context)
   if (method.type === 'patch') {
@@ -126,7 +126,7 @@ async function buildPlanInput(
   const locate =
     ({ document, path }: LocatedObject) =>
     (field: string) =>
-      worker.run({ type: 'locate', text, document, path, field })
+      worker.run('locate', [text, document, path, field])
   const requests = orderRequests(planned, locate)
   const subject = planned.length === 1 ? requests.at(-1)?.objectLabel : undefined
   const formatTitle = titleFormatters[params.subresource ?? method.type]
@@ -268,7 +268,7 @@ async function loadDocument(
   const edited = shouldIgnoreStatus ? { ...object, status: undefined } : object
   const liveAfterRelease = releaseFields(live, manager, releasedPaths)
   const editInput = { base, edited, live: liveAfterRelease, manager, preservedPaths }
-  return { ...document, edit: await worker.run({ type: 'edit', ...editInput, schema }, signal) }
+  return { ...document, edit: await worker.run('edit', [editInput, schema], signal) }
 }
 
 /** Orders all requests and sets their dependencies. */

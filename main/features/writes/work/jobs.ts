@@ -8,50 +8,33 @@ import {
   unknownSchema,
   withFieldFrom,
 } from '#shared/diff/index.ts'
-import { assertNever } from '#shared/errors/index.ts'
-import type { AttributedChange, KindSchema } from '#shared/ipc/index.ts'
+import type { KindSchema } from '#shared/ipc/index.ts'
 import type { FieldPath, KubeObject } from '#shared/kube/index.ts'
 import { computeEdits } from '#shared/manifest/edits.ts'
 import { locateServerField } from '#shared/manifest/pathRange.ts'
 import { type AttributionOptions, attributeChanges } from '../plan/changes.ts'
-import { type ParsedDocuments, readDocuments } from '../text/documents.ts'
-import { computeEdit, type EditInput, type EditResult } from '../text/edit.ts'
+import { readDocuments } from '../text/documents.ts'
+import { computeEdit, type EditInput } from '../text/edit.ts'
 
-/** Pure computations on potentially large manifests. */
-export type Job =
-  | { readonly type: 'read'; readonly text: string; readonly isPatch?: boolean }
-  | {
-      readonly type: 'locate'
-      readonly text: string
-      readonly document: number
-      readonly path: readonly (string | number)[]
-      readonly field: string
-    }
-  | (EditInput & { readonly type: 'edit'; readonly schema: KindSchema | null })
-  | {
-      readonly type: 'changes'
-      readonly live: KubeObject | null
-      readonly result: KubeObject
-      readonly attribution: Omit<AttributionOptions, 'schema'>
-      readonly schema: KindSchema | null
-    }
-  | {
-      readonly type: 'merge'
-      readonly text: string
-      readonly base: KubeObject
-      readonly theirs: KubeObject
-      /** Conflicts to resolve in favor of `theirs`. */
-      readonly acceptedPaths: readonly FieldPath[]
-      readonly schema: KindSchema | null
-    }
+/** Pure computations on potentially large manifests. The first argument decides where a job runs. */
+const jobs = {
+  read: readDocuments,
+  locate: locateServerField,
+  edit: (input: EditInput, schema: KindSchema | null) => computeEdit(input, getMergeSchema(schema)),
+  changes: ({ live, result, attribution }: ChangesInput, schema: KindSchema | null) =>
+    attributeChanges(live, result, { ...attribution, schema: getMergeSchema(schema) }),
+  merge: mergeText,
+}
 
-export interface JobResults {
-  readonly read: ParsedDocuments
-  readonly locate: { readonly line: number; readonly column: number } | null
-  readonly edit: EditResult
-  readonly changes: readonly AttributedChange[]
-  /** Null if the text is invalid or does not contain the object. */
-  readonly merge: ReturnType<typeof mergeText>
+export type Jobs = typeof jobs
+export type Job = readonly [name: keyof Jobs, args: readonly unknown[]]
+
+export const runJob = ([name, args]: Job): unknown => Reflect.apply(jobs[name], undefined, args)
+
+interface ChangesInput {
+  readonly live: KubeObject | null
+  readonly result: KubeObject
+  readonly attribution: Omit<AttributionOptions, 'schema'>
 }
 
 const mergeSchemas = new WeakMap<KindSchema, MergeSchema>()
@@ -62,33 +45,19 @@ export function getMergeSchema(schema: KindSchema | null): MergeSchema {
   return getOrCreate(mergeSchemas, schema, () => createMergeSchema(schema))
 }
 
-export function runJob<J extends Job>(job: J): JobResults[J['type']] {
-  return dispatch(job) as JobResults[J['type']]
-}
-
-function dispatch(job: Job): JobResults[Job['type']] {
-  switch (job.type) {
-    case 'read':
-      return readDocuments(job.text, job.isPatch)
-    case 'locate':
-      return locateServerField(job.text, job.document, job.path, job.field)
-    case 'edit':
-      return computeEdit(job, getMergeSchema(job.schema))
-    case 'changes':
-      return attributeChanges(job.live, job.result, {
-        ...job.attribution,
-        schema: getMergeSchema(job.schema),
-      })
-    case 'merge':
-      return mergeText(job)
-    default:
-      return assertNever(job)
-  }
-}
-
 const maxReportedChanges = 200
 
-function mergeText({ text, base, theirs, acceptedPaths, schema }: Extract<Job, { type: 'merge' }>) {
+/**
+ * Returns null if the text is invalid or does not contain the object.
+ * @param acceptedPaths conflicts to resolve in favor of `theirs`
+ */
+function mergeText(
+  text: string,
+  base: KubeObject,
+  theirs: KubeObject,
+  acceptedPaths: readonly FieldPath[],
+  schema: KindSchema | null,
+) {
   const mergeSchema = getMergeSchema(schema)
   const { objects, problems } = readDocuments(text)
   const edited = objects.find(

@@ -1,6 +1,6 @@
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
-import { type Job, type JobResults, runJob } from './jobs.ts'
+import { type Job, type Jobs, runJob } from './jobs.ts'
 
 /** Values or texts above these sizes take about 10 ms, so they go to the worker. */
 const maxInlineNodes = 4000
@@ -15,20 +15,20 @@ export class ManifestWorker {
   })
 
   /** @throws AppError */
-  async run<J extends Job>(job: J, signal?: AbortSignal): Promise<JobResults[J['type']]> {
-    if (!isLarge(job)) return runJob(job)
-    return (await this.#worker.run(() => job, { signal })) as JobResults[J['type']]
+  async run<Name extends keyof Jobs>(
+    name: Name,
+    args: Parameters<Jobs[Name]>,
+    signal?: AbortSignal,
+  ): Promise<ReturnType<Jobs[Name]>> {
+    const [input] = args
+    const isLarge = typeof input === 'string' ? input.length > maxInlineTextLength : isLargeValue(input)
+    const result = isLarge ? await this.#worker.run(() => [name, args], { signal }) : runJob([name, args])
+    return result as ReturnType<Jobs[Name]>
   }
 
   close(): void {
     this.#worker.close()
   }
-}
-
-function isLarge(job: Job): boolean {
-  if ('text' in job) return job.text.length > maxInlineTextLength
-  const { schema: _schema, ...values } = job
-  return isLargeValue(values)
 }
 
 /** Whether a value is too large to process on the main thread. */

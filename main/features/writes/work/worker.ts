@@ -1,4 +1,4 @@
 import { serveJobs } from '#main/platform/workers/serveJobs.ts'
-import { type Job, runJob } from './jobs.ts'
+import { runJob } from './jobs.ts'
 
-serveJobs((job: Job) => runJob(job))
+serveJobs(runJob)
