@@ -20,10 +20,7 @@ export interface EventRecord {
 }
 
 /** Events with the same object and reason whose messages differ only in numbers and names. */
-export interface EventGroup {
-  readonly id: string
-  readonly type: string
-  readonly reason: string
+export interface EventGroup extends Omit<EventRecord, 'fieldPath'> {
   readonly kind: string
   readonly namespace: string
   readonly name: string
@@ -31,14 +28,10 @@ export interface EventGroup {
   readonly objectRef: ObjectRef | null
   /** The newest event's message. */
   readonly message: string
-  readonly source: string
   /** The number of Event objects. */
   readonly eventCount: number
   /** The sum of the events' `count` fields. */
   readonly count: number
-  /** Milliseconds since the epoch. */
-  readonly firstSeen: number
-  readonly lastSeen: number
 }
 
 /** A filter value and the number of groups that have it. */

@@ -143,20 +143,15 @@ export interface ApiStreamEntry {
 }
 
 /** Streaming response data received since the previous frame. */
-export interface ApiStreamFrame {
+export interface ApiStreamFrame
+  extends Pick<ApiCallResponse, 'headers' | 'warnings' | 'auditId' | 'bytes' | 'isMasked' | 'error'> {
   readonly phase: 'connecting' | 'open' | 'ended' | 'failed'
   /** 0 until the response headers arrive. */
   readonly status: number
-  readonly headers: readonly (readonly [name: string, value: string])[]
-  readonly warnings: readonly string[]
-  readonly auditId: string
   readonly entries: readonly ApiStreamEntry[]
   readonly total: number
   /** The number of entries dropped because the consumer fell behind. */
   readonly droppedCount: number
-  readonly bytes: number
-  readonly isMasked: boolean
-  readonly error?: AppErrorBody
 }
 
 /** Data received from a pod connection since the previous frame. */

@@ -143,17 +143,18 @@ const accessCheckSchema = z.strictObject({
   name: attributeSchema,
 })
 
+const querySchema = z.strictObject({
+  sources: z.array(sourceSchema).min(1).max(100),
+  labelSelector: z.string().max(10_000),
+  fieldSelector: z.string().max(10_000),
+  /** Search terms that must all match. Supports `a|b`, `column=value` and `column!=value`. */
+  filter: z.string().max(1000),
+  sort: sortSchema,
+})
+
 export const tables = {
   'tables.view': stateStream<TableFrame>()(
-    z.strictObject({
-      sources: z.array(sourceSchema).min(1).max(100),
-      labelSelector: z.string().max(10_000),
-      fieldSelector: z.string().max(10_000),
-      /** Search terms that must all match. Supports `a|b`, `column=value` and `column!=value`. */
-      filter: z.string().max(1000),
-      sort: sortSchema,
-      window: rowWindowSchema,
-    }),
+    querySchema.extend({ window: rowWindowSchema }),
     z.strictObject({
       filter: z.string().max(1000).optional(),
       sort: sortSchema.optional(),
@@ -162,12 +163,7 @@ export const tables = {
   ),
   /** Returns the matching rows as clipboard text. */
   'tables.copy': method<string>()(
-    z.strictObject({
-      sources: z.array(sourceSchema).min(1).max(100),
-      labelSelector: z.string().max(10_000),
-      fieldSelector: z.string().max(10_000),
-      filter: z.string().max(1000),
-      sort: sortSchema,
+    querySchema.extend({
       format: z.enum(['names', 'csv']),
       /** Row keys; empty for all matching rows. */
       keys: z.array(z.string()).max(100_000),

@@ -30,6 +30,23 @@ export function toRef(resource: Resource, namespace: string, name: string): Obje
   return { resource: toResource(resource), namespace, name }
 }
 
+/** Identifies an object as its manifest does, without API discovery. */
+export interface ManifestRef {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly namespace: string
+  readonly name: string
+}
+
+export function toManifestRef({ apiVersion, kind, metadata }: KubeObject): ManifestRef {
+  return { apiVersion, kind, namespace: metadata.namespace ?? '', name: metadata.name }
+}
+
+/** `namespace/name`, or only the name of a cluster-scoped object. */
+export function namespacedName({ namespace, name }: Pick<ObjectRef, 'namespace' | 'name'>): string {
+  return namespace === '' ? name : `${namespace}/${name}`
+}
+
 /** The live object that an operation applies to. */
 export interface Target {
   readonly ref: ObjectRef

@@ -1,11 +1,6 @@
-import type { KubeObject } from '#shared/kube/index.ts'
+import type { KubeObject, ManifestRef } from '#shared/kube/index.ts'
 
-export interface NetworkRef {
-  readonly apiVersion: string
-  readonly kind: string
-  readonly namespace: string
-  readonly name: string
-}
+export type NetworkRef = ManifestRef
 
 export function refOf({ apiVersion, kind, metadata }: KubeObject): NetworkRef {
   return { apiVersion, kind, namespace: metadata.namespace ?? '', name: metadata.name }

@@ -1,15 +1,12 @@
 /** The results of a check, in a form that the SARIF, Markdown and GitHub writers share. */
+import type { ManifestRef } from '#shared/kube/index.ts'
 
 /** Most severe first. */
 export const resultLevels = ['error', 'warning', 'note'] as const
 
 export type ResultLevel = (typeof resultLevels)[number]
 
-export interface ResultObject {
-  readonly apiVersion: string
-  readonly kind: string
-  readonly namespace: string
-  readonly name: string
+export interface ResultObject extends ManifestRef {
   /** The failing field, such as `spec.containers[0].image`. */
   readonly field?: string | undefined
 }

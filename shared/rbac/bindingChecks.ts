@@ -1,15 +1,16 @@
-import type { AccessModel, RbacRef } from './model.ts'
+import type { ManifestRef } from '#shared/kube/index.ts'
+import type { AccessModel } from './model.ts'
 
 export interface BindingProblem {
   readonly check: 'malformed' | 'missingRole' | 'missingAccount' | 'anonymous'
-  readonly ref: RbacRef
+  readonly ref: ManifestRef
   readonly message: string
   readonly isDefault: boolean
 }
 
 export interface ObjectLookups {
   /** Whether the list that would contain this role was fully loaded. */
-  readonly isRoleListLoaded: (role: RbacRef) => boolean
+  readonly isRoleListLoaded: (role: ManifestRef) => boolean
   /** Returns null if the ServiceAccounts could not be read. */
   readonly serviceAccountExists: (namespace: string, name: string) => boolean | null
 }

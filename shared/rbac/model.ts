@@ -6,6 +6,7 @@ import {
   type KubeObject,
   type LabelSelector,
   listAt,
+  type ManifestRef,
   matchesLabels,
   textAt,
   toLabelSelector,
@@ -23,13 +24,6 @@ import {
   userSubject,
 } from './subjects.ts'
 
-export interface RbacRef {
-  readonly apiVersion: string
-  readonly kind: string
-  readonly namespace: string
-  readonly name: string
-}
-
 export interface BoundRule {
   readonly rule: RoleRule
   /** The ClusterRole that contributes the rule to an aggregated role. Empty otherwise. */
@@ -37,8 +31,8 @@ export interface BoundRule {
 }
 
 export interface Binding {
-  readonly ref: RbacRef
-  readonly role: RbacRef
+  readonly ref: ManifestRef
+  readonly role: ManifestRef
   /** Null if the role was not found. */
   readonly rules: readonly BoundRule[] | null
   readonly subjects: readonly RbacSubject[]
@@ -48,8 +42,8 @@ export interface Binding {
 
 /** A rule, with the binding and role that grant it. */
 export interface Grant extends BoundRule {
-  readonly binding: RbacRef
-  readonly role: RbacRef
+  readonly binding: ManifestRef
+  readonly role: ManifestRef
   readonly isDefault: boolean
 }
 
@@ -63,13 +57,13 @@ const apiVersion = 'rbac.authorization.k8s.io/v1'
 const defaultRolePattern = /^(cluster-admin|admin|edit|view|system:.*)$/
 const placeholderUser: Subject = { username: '', groups: [] }
 
-const refOf = ({ kind, metadata }: KubeObject): RbacRef => ({
+const refOf = ({ kind, metadata }: KubeObject): ManifestRef => ({
   apiVersion,
   kind,
   namespace: kind.startsWith('Cluster') ? '' : (metadata.namespace ?? ''),
   name: metadata.name,
 })
-const refKey = ({ kind, namespace, name }: RbacRef): string => `${kind}/${namespace}/${name}`
+const refKey = ({ kind, namespace, name }: ManifestRef): string => `${kind}/${namespace}/${name}`
 
 export function allows({ rule }: BoundRule, request: AccessRequest): boolean {
   // Checking the verb first is much faster.
@@ -84,7 +78,7 @@ const bindingApplies = ({ ref }: Binding, { namespace, path }: AccessRequest): b
 export class AccessModel {
   readonly bindings: readonly Binding[]
   /** Objects with a malformed field. Results may omit the access they grant. */
-  readonly malformed: { readonly ref: RbacRef; readonly field: string }[] = []
+  readonly malformed: { readonly ref: ManifestRef; readonly field: string }[] = []
   /**
    * Default ClusterRoles, such as `view`, that bindings reference but the input does not contain. A real
    * cluster always has them.

@@ -1,12 +1,12 @@
 import path from 'node:path'
 import type { Steps } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { at, type ContextId, isMapping } from '#shared/kube/index.ts'
+import { at, isMapping } from '#shared/kube/index.ts'
 import { type Cluster, readCluster } from './cluster.ts'
 import type { KubeconfigSource } from './files.ts'
 import { formatContextId } from './id.ts'
 import { scalarText } from './scalars.ts'
-import type { NamedEntry, ParsedKubeconfig } from './types.ts'
+import type { NamedEntry, ParsedKubeconfig, ResolvedContext } from './types.ts'
 import { anonymousUser, readUser, type User, withoutCredentials } from './user.ts'
 
 export interface LoadedFile {
@@ -16,17 +16,13 @@ export interface LoadedFile {
 }
 
 /** A context joined with its cluster and user, which can come from other files. */
-export interface JoinedContext {
-  readonly id: ContextId
-  readonly name: string
+export interface JoinedContext
+  extends Pick<ResolvedContext, 'id' | 'name' | 'namespace' | 'clusterLabel' | 'userLabel'> {
   readonly file: LoadedFile
   readonly clusterName: string
   readonly userName: string
-  readonly namespace: string
   readonly cluster: Cluster | null
   readonly user: User
-  readonly clusterLabel: string
-  readonly userLabel: string
   readonly externalRefs: readonly string[]
   /** True if the credentials and the server come from different files. */
   readonly mixesFiles: boolean

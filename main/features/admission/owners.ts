@@ -1,8 +1,7 @@
 import { defineSummaryStore, KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
-import { apiVersionOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
-import { toAuditedObject } from '#shared/policy/audit/auditor.ts'
+import { apiVersionOf, type KubeObject, parseApiVersion, toManifestRef } from '#shared/kube/index.ts'
 import type { OwnerResolver } from '#shared/policy/audit/owners.ts'
 import type { AuditedObject } from '#shared/policy/audit/types.ts'
 
@@ -64,8 +63,8 @@ export class OwnerIndex {
   }
 
   async ownersOf(objects: readonly KubeObject[]): Promise<readonly AuditedObject[]> {
-    await this.load(objects.filter(mainOwner).map(toAuditedObject))
-    return objects.map(object => this.ownerOf(toAuditedObject(object)))
+    await this.load(objects.filter(mainOwner).map(toManifestRef))
+    return objects.map(object => this.ownerOf(toManifestRef(object)))
   }
 
   close(): void {

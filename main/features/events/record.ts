@@ -1,17 +1,11 @@
 import { defineSummaryStore } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { EventRecord } from '#shared/ipc/index.ts'
-import { at, numberAt, textAt } from '#shared/kube/index.ts'
+import { at, type ManifestRef, numberAt, textAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
-/** The event fields that are kept in memory. */
-export interface EventSummary extends EventRecord {
-  /** This and the following fields identify the involved object. */
-  readonly kind: string
-  readonly apiVersion: string
-  readonly namespace: string
-  readonly name: string
-}
+/** The event fields that are kept in memory, and the involved object. */
+export type EventSummary = EventRecord & ManifestRef
 
 const maxMessageLength = 600
 /** Bounds memory use during event storms. */

@@ -1,16 +1,10 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Cell, Column, Row, SourceStatus, TableFrame } from '#shared/ipc/index.ts'
+import type { Cell, Column, Row, TableFrame } from '#shared/ipc/index.ts'
 
 /** The loaded window of rows, with totals and status for the whole list. */
-export interface TableSnapshot {
-  readonly columns: readonly Column[]
-  readonly start: number
+export interface TableSnapshot extends Omit<TableFrame, 'keys' | 'rows'> {
   /** Rows from index `start`. Undefined if the main process has not sent the row yet. */
   readonly rows: readonly (Row | undefined)[]
-  readonly matchCount: number
-  readonly total: number
-  readonly sources: readonly SourceStatus[]
-  readonly changesPerSecond: number
   /** Set if the whole view failed, such as for an invalid selector. */
   readonly error: AppErrorBody | null
   /** False until the main process sends the first `TableFrame`. */

@@ -1,5 +1,5 @@
 import { urlFor } from '#renderer/routing/index.ts'
-import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
+import { type ContextId, namespacedName, type ObjectRef } from '#shared/kube/index.ts'
 import styles from './ObjectLink.module.css'
 
 export interface ObjectLinkProps {
@@ -10,10 +10,9 @@ export interface ObjectLinkProps {
 }
 
 export function ObjectLink({ context, target, children }: ObjectLinkProps) {
-  const text = target.namespace === '' ? target.name : `${target.namespace}/${target.name}`
   return (
     <a className={styles.link} href={urlFor.object(context, target)}>
-      {children ?? text}
+      {children ?? namespacedName(target)}
     </a>
   )
 }

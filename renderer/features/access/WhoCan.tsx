@@ -8,8 +8,8 @@ import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
+import type { ManifestRef } from '#shared/kube/index.ts'
 import type { TextTable } from '#shared/printing/csv.ts'
-import type { RbacRef } from '#shared/rbac/model.ts'
 import { formatAccessRequest, rbacLabel, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
@@ -179,7 +179,7 @@ function buildGraphGroup(subject: AllowedSubject): GraphGroup {
     title: string,
     statusText: string,
   ): GraphNode => ({ id, icon, caption, title, status: { text: statusText, tone: null } })
-  const createRefNode = (ref: RbacRef, icon: GraphNode['icon']): GraphNode =>
+  const createRefNode = (ref: ManifestRef, icon: GraphNode['icon']): GraphNode =>
     createNode(rbacLabel(ref), icon, ref.kind, ref.name, ref.namespace)
   const note =
     grants.length === 0

@@ -1,17 +1,17 @@
 import type { ReactNode } from 'react'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import type { ObjectRef } from '#shared/kube/index.ts'
-import type { Grant, RbacRef } from '#shared/rbac/model.ts'
+import type { ManifestRef, ObjectRef } from '#shared/kube/index.ts'
+import type { Grant } from '#shared/rbac/model.ts'
 import type { RoleRule } from '#shared/rbac/roleRule.ts'
 
-export function toRbacObjectRef({ kind, namespace, name }: RbacRef): ObjectRef {
+export function toRbacObjectRef({ kind, namespace, name }: ManifestRef): ObjectRef {
   const resource = { group: 'rbac.authorization.k8s.io', version: 'v1', resource: `${kind.toLowerCase()}s` }
   return { resource, namespace, name }
 }
 
 interface RbacLinkProps extends ContextProps {
-  readonly target: RbacRef
+  readonly target: ManifestRef
 }
 
 export function RbacLink({ context, target }: RbacLinkProps): ReactNode {

@@ -10,8 +10,8 @@ import { urlFor } from '#renderer/routing/index.ts'
 import { compare, type DiffNode, diffLines } from '#shared/diff/index.ts'
 import type { DriftCell, DriftItem, DriftSides } from '#shared/drift/types.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
-import { formatObjectName, toggleExpected } from './driftRows.ts'
+import { type ContextId, namespacedName } from '#shared/kube/index.ts'
+import { toggleExpected } from './driftRows.ts'
 
 interface CellProps extends ContextProps {
   readonly reference: ContextId
@@ -32,7 +32,7 @@ export function DriftDetail({ onClose, ...props }: CellProps & { readonly onClos
     <section className="fill-column surface" aria-label="Comparison">
       <div className="toolbar">
         <h3 className="item-title growing-cell">
-          {formatObjectName(item.object)} <span className="hint-text regular">{item.object.kind}</span>
+          {namespacedName(item.object)} <span className="hint-text regular">{item.object.kind}</span>
         </h3>
         {ref !== null && (cell.state === 'missing' || cell.state === 'different') && (
           <TryInClusterButton context={reference} object={ref} target={context} />
@@ -127,7 +127,7 @@ function SideLink({ context, object, item }: SideLinkProps): ReactNode {
       : object.ref && urlFor.object(context, object.ref)
   return (
     <span className="growing-cell">
-      <a href={url ?? undefined}>{`${object.kind} ${formatObjectName(object)} in ${label}`}</a>
+      <a href={url ?? undefined}>{`${object.kind} ${namespacedName(object)} in ${label}`}</a>
     </span>
   )
 }

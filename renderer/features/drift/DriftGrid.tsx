@@ -6,10 +6,10 @@ import { useContextLabels } from '#renderer/platform/live/index.ts'
 import type { DriftParams } from '#renderer/routing/index.ts'
 import { describeCell, isDrift } from '#shared/drift/table.ts'
 import type { DriftCell, DriftItem } from '#shared/drift/types.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, namespacedName } from '#shared/kube/index.ts'
 import styles from './Drift.module.css'
 import { DriftDetail } from './DriftDetail.tsx'
-import { formatObjectName, getCellMark } from './driftRows.ts'
+import { getCellMark } from './driftRows.ts'
 
 export interface DriftProps {
   /** The compared contexts, starting with the reference. */
@@ -72,7 +72,7 @@ export function DriftGrid({ contexts, items, isLoading, params, onChange }: Drif
             columnWidth={Math.max(minColumnWidth, Math.floor(cellAreaWidth / others.length))}
             rows={items.map(({ id, object, cells }) => ({
               id,
-              title: formatObjectName(object),
+              title: namespacedName(object),
               subtitle: object.kind === 'CustomResourceDefinition' ? 'CRD' : object.kind,
               detail: others.length > 1 ? `${cells.filter(isDrift).length} of ${others.length}` : '',
             }))}

@@ -3,8 +3,7 @@ import type { DriftParams } from '#renderer/routing/index.ts'
 import { describeCell, isDrift } from '#shared/drift/table.ts'
 import type { DriftCell, DriftItem } from '#shared/drift/types.ts'
 import type { Settings } from '#shared/ipc/index.ts'
-import type { LinkedObject } from '#shared/kinds/index.ts'
-import { type ContextId, ownValue } from '#shared/kube/index.ts'
+import { type ContextId, namespacedName, ownValue } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 /** The contexts that the URL asks for, whether open or not, starting with the reference. */
@@ -17,17 +16,13 @@ export function getChosenContexts(
   return [...new Set([reference, ...(contexts.length > 0 ? contexts : members)])].filter(id => id !== '')
 }
 
-export function formatObjectName({ namespace, name }: LinkedObject): string {
-  return namespace === '' ? name : `${namespace}/${name}`
-}
-
 export function filterItems(
   items: readonly DriftItem[],
   { category, filter }: Pick<DriftParams, 'category' | 'filter'>,
 ): readonly DriftItem[] {
   const terms = splitFilterTerms(filter)
   const matchesText = ({ object, cells }: DriftItem): boolean => {
-    const text = [object.kind, formatObjectName(object), ...cells.map(describeCell)].join('\n').toLowerCase()
+    const text = [object.kind, namespacedName(object), ...cells.map(describeCell)].join('\n').toLowerCase()
     return terms.every(term => text.includes(term))
   }
   return items.filter(

@@ -4,10 +4,10 @@ import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { GraphGroup, GraphNode } from '#renderer/components/graph/model.ts'
 import { EmptyState, SearchSelect } from '#renderer/components/ui/index.ts'
 import type { NetworkPeers, PeerGroup } from '#shared/ipc/index.ts'
+import { namespacedName } from '#shared/kube/index.ts'
 import { refId } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type NetworkTabProps, toSearchOptions } from './QueryBar.tsx'
-import { refLabel } from './RefLink.tsx'
 
 interface PeerGraphProps extends NetworkTabProps {
   readonly focus: string // The ID of the workload or policy in the center.
@@ -111,7 +111,7 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
             .slice(0, 5)
             .map(({ name }) => name)
             .join(', ')
-        : workloads.map(refLabel).join(),
+        : workloads.map(namespacedName).join(),
     status: {
       text: [sources.length === 0 && 'All ingress denied', targets.length === 0 && 'All egress denied']
         .filter(Boolean)

@@ -5,10 +5,9 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { NetworkParams } from '#renderer/routing/index.ts'
 import type { NetworkResult } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, namespacedName } from '#shared/kube/index.ts'
 import { type NetworkRef, refId } from '#shared/network/refs.ts'
 import styles from './Network.module.css'
-import { refLabel } from './RefLink.tsx'
 
 export interface NetworkTabProps {
   readonly result: NetworkResult
@@ -16,7 +15,12 @@ export interface NetworkTabProps {
 }
 
 export function toSearchOptions(refs: readonly NetworkRef[]): readonly SearchOption[] {
-  return refs.map(ref => ({ id: refId(ref), label: refLabel(ref), detail: ref.kind, aliases: [ref.name] }))
+  return refs.map(ref => ({
+    id: refId(ref),
+    label: namespacedName(ref),
+    detail: ref.kind,
+    aliases: [ref.name],
+  }))
 }
 
 /** Labels Services with their kind, because they often share a name with their workload. */

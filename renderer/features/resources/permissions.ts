@@ -1,18 +1,11 @@
 import { useCall } from '#renderer/platform/live/index.ts'
-import type { OperationType } from '#shared/ipc/index.ts'
+import type { Contract, OperationType, ParamsOf } from '#shared/ipc/index.ts'
 import type { StreamActionId } from '#shared/kinds/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 
 export type GuardedAction = OperationType | StreamActionId | 'edit'
 
-export interface AccessCheck {
-  readonly verb: string
-  readonly group: string
-  readonly resource: string
-  readonly subresource: string
-  readonly namespace: string
-  readonly name: string
-}
+type AccessCheck = ParamsOf<Contract['tables.access']>['checks'][number]
 
 /** Returns the access checks for an action. The action is allowed if at least one of them passes. */
 export function getAccessChecks(

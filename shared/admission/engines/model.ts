@@ -10,7 +10,7 @@ import type {
   TraceRequest,
   TraceStatus,
 } from '#shared/apiserver/request/types.ts'
-import type { Fields, JsonObject, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
+import type { Fields, JsonObject, KubeObject, ResourceInfo, Target } from '#shared/kube/index.ts'
 import type { Matcher, MatchInput, UserRoles } from './matcher.ts'
 
 export type EngineId = 'kyverno' | 'gatekeeper'
@@ -21,11 +21,7 @@ export type EngineAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | '
 export type EngineObjects = Pick<ClusterState, 'objects' | 'servedApis'>
 
 /** A Kubernetes object that belongs to an engine. */
-export interface EngineResource {
-  readonly kind: string
-  readonly ref: ObjectRef
-  readonly object: KubeObject
-}
+export type EngineResource = Target
 
 export interface Readiness {
   /** `unknown` if the engine has not written a status, as in a manifest. */

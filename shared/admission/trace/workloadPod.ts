@@ -4,6 +4,7 @@ import {
   isMapping,
   type JsonObject,
   numberAt,
+  type OwnerReference,
   objectOf,
   objectsAt,
   textAt,
@@ -15,16 +16,9 @@ const placeholderHash = 'xxxxxxxxxx'
 const placeholderUid = '00000000-0000-0000-0000-000000000000'
 const placeholderTime = '00000000'
 
-interface Owner {
-  readonly apiVersion: string
-  readonly kind: string
-  readonly name: string
-  readonly uid: string
-}
-
 /** What a controller adds to the Pod template. */
 interface PodAdditions {
-  readonly owner: Owner
+  readonly owner: OwnerReference
   readonly metadata?: JsonObject
   readonly labels?: JsonObject
   readonly annotations?: JsonObject
@@ -36,7 +30,7 @@ interface Controller {
   readonly serviceAccount: string
   /** Path of the spec that contains the Pod template. Default: `spec`. */
   readonly specPath?: readonly string[]
-  readonly getAdditions: (workload: Owner, spec: JsonObject, object: JsonObject) => PodAdditions
+  readonly getAdditions: (workload: OwnerReference, spec: JsonObject, object: JsonObject) => PodAdditions
 }
 
 /** Source: kubernetes, pkg/controller. */
@@ -102,7 +96,7 @@ export function createPodRequest(object: JsonObject | null, namespace: string): 
   const controller = controllerOf(object)
   const template = getWorkloadTemplate(object)
   if (object === null || controller === undefined || template === undefined) return null
-  const workload: Owner = {
+  const workload: OwnerReference = {
     apiVersion: textAt(object, 'apiVersion'),
     kind: textAt(object, 'kind'),
     name: textAt(object, 'metadata', 'name') || `${textAt(object, 'metadata', 'generateName')}xxxxx`,
@@ -147,7 +141,7 @@ function createPod(template: JsonObject, namespace: string, additions: PodAdditi
   }
 }
 
-function getStatefulSetAdditions(owner: Owner, spec: JsonObject): PodAdditions {
+function getStatefulSetAdditions(owner: OwnerReference, spec: JsonObject): PodAdditions {
   const ordinal = String(numberAt(spec, 'ordinals', 'start') ?? 0)
   const name = `${owner.name}-${ordinal}`
   const claimNames = objectsAt(spec, 'volumeClaimTemplates').map(claim => textAt(claim, 'metadata', 'name'))
@@ -174,7 +168,7 @@ function getStatefulSetAdditions(owner: Owner, spec: JsonObject): PodAdditions {
   }
 }
 
-function getDaemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObject): PodAdditions {
+function getDaemonSetAdditions(owner: OwnerReference, spec: JsonObject, object: JsonObject): PodAdditions {
   const podSpec = objectOf(at(spec, 'template', 'spec'))
   const toTolerations = (effect: string, taints: readonly string[]): readonly JsonObject[] =>
     taints.map(taint => ({ key: `node.kubernetes.io/${taint}`, operator: 'Exists', effect }))
@@ -206,7 +200,7 @@ function getDaemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObjec
 
 const completionIndexKey = 'batch.kubernetes.io/job-completion-index'
 
-function getJobAdditions(owner: Owner, spec: JsonObject): PodAdditions {
+function getJobAdditions(owner: OwnerReference, spec: JsonObject): PodAdditions {
   const { name, uid } = owner
   const template = objectOf(spec.template)
   const labels =

@@ -1,6 +1,7 @@
 import type { MergeSchema } from '#shared/diff/index.ts'
 import {
   compareNames,
+  type FieldOwner,
   type FieldPath,
   isEqual,
   type KubeObject,
@@ -111,11 +112,7 @@ export function predictUpdate(request: UpdateRequest): KubeObject {
 }
 
 /** A parsed `managedFields` entry. */
-interface Owner {
-  readonly manager: string
-  readonly operation: 'Apply' | 'Update'
-  readonly apiVersion: string
-  readonly subresource: string
+interface Owner extends Omit<FieldOwner, 'time'> {
   readonly time: string
   readonly fields: FieldSet
 }

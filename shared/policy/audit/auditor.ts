@@ -29,6 +29,7 @@ import {
   type KubeObject,
   omitUndefined,
   type ResourceInfo,
+  toManifestRef,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { MatchCache } from './matchCache.ts'
@@ -177,7 +178,7 @@ export class Auditor {
           const result = auditWebhook(hook, run)
           if (result === null) continue
           const source = { kind, policy: configuration.metadata.name, webhook: hook.webhook.name }
-          results.findings.push({ ...source, ...result, object: toAuditedObject(object) })
+          results.findings.push({ ...source, ...result, object: toManifestRef(object) })
           if (result.effect === 'called')
             results.coverage.push({ ...source, operation: request.operation, isEnforced: true })
         }
@@ -223,10 +224,6 @@ export function createAuditRequest(
   }
 }
 
-export function toAuditedObject({ apiVersion, kind, metadata }: KubeObject): AuditFinding['object'] {
-  return { apiVersion, kind, namespace: metadata.namespace ?? '', name: metadata.name }
-}
-
 /** Returns findings for configuration errors and unknown matches. */
 function getMatchFindings(
   item: Exclude<PolicyMatchItem, { type: 'invocation' }>,
@@ -238,7 +235,7 @@ function getMatchFindings(
     if (outcome !== 'unknown') return []
     const source = { kind, policy: name, ...omitUndefined({ binding }) }
     const result = { effect: 'unknown', message: reason, ...omitUndefined({ field }) } as const
-    return [{ ...source, ...result, object: toAuditedObject(object) }]
+    return [{ ...source, ...result, object: toManifestRef(object) }]
   }
   const { policy, binding } = item.error
   return [
@@ -249,7 +246,7 @@ function getMatchFindings(
       effect: policy.failurePolicy.value === 'Ignore' ? 'error' : 'denied',
       message: formatConfigurationError(item.error),
       field: binding === null ? 'spec.paramKind' : 'spec.paramRef',
-      object: toAuditedObject(object),
+      object: toManifestRef(object),
     },
   ]
 }
@@ -268,7 +265,7 @@ function getValidationFindings(
     policy,
     binding: binding.name,
     ...(param.name === '' ? {} : { param: param.name }),
-    object: toAuditedObject(object),
+    object: toManifestRef(object),
     effect,
     message,
     ...omitUndefined({ field }),
@@ -318,7 +315,7 @@ function getMutationFindings(
     kind: step.kind,
     policy: name,
     ...omitUndefined({ binding, param, field }),
-    object: toAuditedObject(object),
+    object: toManifestRef(object),
   }
   switch (outcome) {
     case 'mutated': {

@@ -18,9 +18,10 @@ import {
   parseApiVersion,
   type ResourceInfo,
   textAt,
+  toManifestRef,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import { createAuditRequest, type ObjectAuditResult, toAuditedObject } from './auditor.ts'
+import { createAuditRequest, type ObjectAuditResult } from './auditor.ts'
 import { getOriginalName } from './copies.ts'
 import { admissionKindQuery } from './overlay.ts'
 import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
@@ -197,7 +198,7 @@ export class EngineAuditor {
             isEnforced: actions.includes('Deny') || actions.includes('Mutate'),
           })
         for (const item of getEffects(result, request))
-          findings.push({ ...id, ...item, field, object: toAuditedObject(object) })
+          findings.push({ ...id, ...item, field, object: toManifestRef(object) })
       }
     }
     // Deduplicate, because CREATE and UPDATE usually produce the same findings.

@@ -1,26 +1,24 @@
-import type { ContextId, KubeObject } from '#shared/kube/index.ts'
+import type { ContextId, KubeObject, ManifestRef } from '#shared/kube/index.ts'
 
-/** What a policy would do if an existing object were resubmitted. */
-export type AuditEffect =
-  | 'denied'
-  | 'warned'
-  | 'audited'
-  /** Evaluation failed, but the failure does not block the request. */
-  | 'error'
-  | 'mutated'
-  /** A webhook would be called. Its response is unknown. */
-  | 'called'
-  /** The result could not be determined. The message gives the reason. */
-  | 'unknown'
+/** What a policy would do if an existing object were resubmitted, from most to least severe. */
+export const auditEffects = [
+  'denied',
   /** A PolicyReport lists a failure. Reports do not state the policy's action. */
-  | 'reported'
+  'reported',
+  /** Evaluation failed, but the failure does not block the request. */
+  'error',
+  'warned',
+  'audited',
+  'mutated',
+  /** A webhook would be called. Its response is unknown. */
+  'called',
+  /** The result could not be determined. The message gives the reason. */
+  'unknown',
+] as const
 
-export interface AuditedObject {
-  readonly apiVersion: string
-  readonly kind: string
-  readonly namespace: string
-  readonly name: string
-}
+export type AuditEffect = (typeof auditEffects)[number]
+
+export type AuditedObject = ManifestRef
 
 /** A rule of a policy engine. For Gatekeeper, `policy` is the template and `binding` is the constraint. */
 export interface EngineRuleId {

@@ -9,13 +9,14 @@ import {
   type NamespaceCondition,
 } from '#shared/admission/model/selectors.ts'
 import { matchesName, ownValue } from '#shared/kube/index.ts'
-import type {
-  CatalogBinding,
-  CatalogNamespace,
-  CatalogPolicy,
-  CoverageOutcome,
-  CoverageState,
-  PolicyAction,
+import {
+  type CatalogBinding,
+  type CatalogNamespace,
+  type CatalogPolicy,
+  type CoverageOutcome,
+  type CoverageState,
+  coverageStates,
+  type PolicyAction,
 } from './types.ts'
 
 export interface BindingCoverage extends CoverageOutcome {
@@ -28,19 +29,6 @@ export interface Coverage {
   /** The result that determines `state` comes first. */
   readonly results: readonly BindingCoverage[]
 }
-
-/** In order of precedence. An unknown binding may deny, so it outranks one that only warns. */
-export const coverageStates: readonly CoverageState[] = [
-  'failing',
-  'enforced',
-  'unknown',
-  'warned',
-  'audited',
-  'mutated',
-  'called',
-  'exempt',
-  'inactive',
-]
 
 export const coverageLabels: Readonly<Record<CoverageState, string>> = {
   failing: 'Failing',

@@ -10,17 +10,21 @@ export type PolicyAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | '
 /**
  * `failing`: a malfunction blocks requests or bypasses the policy. `exempt`: the namespace is excluded.
  * `inactive`: the policy has no effect in any namespace.
+ * In order of precedence. An unknown binding may deny, so it outranks one that only warns.
  */
-export type CoverageState =
-  | 'failing'
-  | 'enforced'
-  | 'unknown'
-  | 'warned'
-  | 'audited'
-  | 'mutated'
-  | 'called'
-  | 'exempt'
-  | 'inactive'
+export const coverageStates = [
+  'failing',
+  'enforced',
+  'unknown',
+  'warned',
+  'audited',
+  'mutated',
+  'called',
+  'exempt',
+  'inactive',
+] as const
+
+export type CoverageState = (typeof coverageStates)[number]
 
 export interface CoverageOutcome {
   readonly state: CoverageState

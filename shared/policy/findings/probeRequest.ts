@@ -1,14 +1,7 @@
-import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
-import type { GroupVersionKind } from '#shared/kube/index.ts'
-import type { Subject } from '#shared/rbac/request.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 
 /** A synthetic request, used to test whether a webhook would be called. */
-export interface ProbeRequest {
+export interface ProbeRequest
+  extends Pick<TraceRequest, 'resource' | 'kind' | 'namespace' | 'name' | 'user'> {
   readonly operation: 'CREATE' | 'UPDATE'
-  readonly resource: GroupVersionResource
-  readonly kind: GroupVersionKind
-  /** Empty for cluster-scoped resources. */
-  readonly namespace: string
-  readonly name: string
-  readonly user: Subject
 }

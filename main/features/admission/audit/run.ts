@@ -2,8 +2,14 @@ import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
 import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { ClusterState, Dependency } from '#shared/apiserver/request/types.ts'
 import type { AuditFile } from '#shared/ipc/index.ts'
-import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
-import { Auditor, type ObjectAuditResult, toAuditedObject } from '#shared/policy/audit/auditor.ts'
+import {
+  apiVersionOf,
+  type KubeObject,
+  type ResourceInfo,
+  textAt,
+  toManifestRef,
+} from '#shared/kube/index.ts'
+import { Auditor, type ObjectAuditResult } from '#shared/policy/audit/auditor.ts'
 import { compareFindings } from '#shared/policy/audit/compare.ts'
 import {
   EngineAuditor,
@@ -168,7 +174,7 @@ export class AuditRun {
     for (const { object, info, native, engines, isFuturePod } of results) {
       if (this.#comparer !== undefined) {
         const sides = [0, -1].map(index => [native, engines].flatMap(items => items.at(index) ?? []))
-        this.#comparer.add(toAuditedObject(object), sides, text => maskSecretsIn(text, [object]))
+        this.#comparer.add(toManifestRef(object), sides, text => maskSecretsIn(text, [object]))
       }
       if (podSecurityChanges === undefined)
         this.#countResults(object, isFuturePod ? null : info, native, engines, scenarios[0].engines)
@@ -176,7 +182,7 @@ export class AuditRun {
         const items = [native, engines].flatMap(([before, after]) =>
           before && after ? compareResults(before, after) : [],
         )
-        const owner = owners[objects.indexOf(object)] ?? toAuditedObject(object)
+        const owner = owners[objects.indexOf(object)] ?? toManifestRef(object)
         const ownerInfo = cluster.servedApis.resources.find(
           item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
         )

@@ -12,7 +12,7 @@ import { compareNames, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, isViolation, ruleLabel } from '#shared/policy/audit/labels.ts'
 import { groupByOwner, type OwnerResolver } from '#shared/policy/audit/owners.ts'
 import { excludeAudited, type ReportedFindings } from '#shared/policy/audit/reported.ts'
-import type { AuditFinding, UnevaluatedRule } from '#shared/policy/audit/types.ts'
+import { type AuditFinding, auditEffects, type UnevaluatedRule } from '#shared/policy/audit/types.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface Results {
@@ -140,11 +140,10 @@ export function filterRows(
   return rows.filter(matches)
 }
 
-const effectOrder = ['denied', 'reported', 'error', 'warned', 'audited', 'mutated', 'called', 'unknown']
 const changeOrder = ['new', 'gone', 'same', undefined]
 
 const rowSortKeys = new Map<string, (row: Violation) => string | number>([
-  ['Result', ({ effect }) => effectOrder.indexOf(effect)],
+  ['Result', ({ effect }) => auditEffects.indexOf(effect)],
   ['Draft', ({ change }) => changeOrder.indexOf(change)],
   ['Policy', ruleLabel],
   ['Kind', ({ object }) => object.kind],

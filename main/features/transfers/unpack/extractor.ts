@@ -1,20 +1,17 @@
 import { chmod, link, lstat, mkdir, rm, symlink, utimes } from 'node:fs/promises'
 import path from 'node:path'
+import type { ProgressCallbacks } from '../copies/copy.ts'
 import type { TarEntry, TarItem } from '../tar/reader.ts'
 import { writeContent } from './contentFile.ts'
 import { parseEntryPath, validateSymlink } from './names.ts'
 import type { FileSystemRules } from './rules.ts'
 
-export interface ExtractorOptions {
+export interface ExtractorOptions extends Pick<ProgressCallbacks, 'onBytes' | 'onEntry' | 'onSkipped'> {
   /** A path that does not exist yet, inside a private folder. */
   readonly destination: string
   /** Name of the archive's root entry, or empty if entries are relative to the root. */
   readonly rootName: string
   readonly rules: FileSystemRules
-  readonly onBytes: (bytes: number) => void
-  /** Called for each created file, folder or link. */
-  readonly onEntry: () => void
-  readonly onSkipped: (path: string, reason: string) => void
 }
 
 /** Limits the folders and links tracked in memory. */

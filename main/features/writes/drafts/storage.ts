@@ -1,8 +1,8 @@
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
-import type { DraftChoices } from '#shared/ipc/index.ts'
-import { type KubeObject, type ObjectRef, parseJsonExact, renameKeys } from '#shared/kube/index.ts'
+import type { DraftChoices, DraftSummary } from '#shared/ipc/index.ts'
+import { type KubeObject, parseJsonExact, renameKeys } from '#shared/kube/index.ts'
 import type { FileEncoding } from '#shared/manifest/encoding.ts'
 import type { FieldDigest } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
@@ -17,14 +17,7 @@ export interface PendingRequest {
 }
 
 /** A draft without its current text. Field names are the file format, except as mapped below. */
-export interface DraftMetadata {
-  readonly id: string
-  readonly context: string
-  readonly ref: ObjectRef | null
-  readonly kind: string
-  readonly title: string
-  readonly state: 'open' | 'sent'
-  readonly outcome?: string
+export interface DraftMetadata extends Omit<DraftSummary, 'changedAt' | 'isOnDisk'> {
   /** The text before any edits. */
   readonly originalText: string
   readonly choices?: DraftChoices | undefined

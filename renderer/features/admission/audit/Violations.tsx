@@ -7,15 +7,10 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { AuditView, ViolationQuery, ViolationScope, ViolationsView } from '#shared/ipc/index.ts'
 import { formatTruncationNotice } from '#shared/policy/audit/labels.ts'
+import { auditEffects } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Audit.module.css'
-import {
-  auditChanges,
-  auditEffects,
-  changeLabels,
-  describeDraftEffect,
-  getCombinedTotals,
-} from './auditSummary.ts'
+import { auditChanges, changeLabels, describeDraftEffect, getCombinedTotals } from './auditSummary.ts'
 import { SaveMenu } from './SaveMenu.tsx'
 import { getDefaultSort, ViolationTable, type ViolationTableProps } from './ViolationTable.tsx'
 

@@ -1,19 +1,7 @@
 import type { AuditTotals, AuditView } from '#shared/ipc/index.ts'
 import { mergeTotals } from '#shared/policy/audit/tally.ts'
-import type { AuditChange, AuditEffect } from '#shared/policy/audit/types.ts'
+import type { AuditChange } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
-
-/** Ordered from most to least severe. */
-export const auditEffects: readonly AuditEffect[] = [
-  'denied',
-  'reported',
-  'error',
-  'warned',
-  'audited',
-  'mutated',
-  'called',
-  'unknown',
-]
 
 export const changeLabels: Readonly<Record<AuditChange, string>> = {
   new: 'caused by draft',

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { Button, copyText, ScrollRegion } from '#renderer/components/ui/index.ts'
 import type { FixDiff } from '#shared/admission/findings/types.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, namespacedName } from '#shared/kube/index.ts'
 import styles from './FixLines.module.css'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
 import { computeTextDiff, foldUnchangedLines, formatTextDiff, type TextDiffLine } from './textDiff.ts'
@@ -15,9 +15,7 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
     () => (isExpanded ? [{ type: 'lines' as const, lines }] : foldUnchangedLines(lines)),
     [lines, isExpanded],
   )
-  const qualifiedName =
-    object.ref.namespace === '' ? object.ref.name : `${object.ref.namespace}/${object.ref.name}`
-  const name = `${object.kind} ${qualifiedName}`
+  const name = `${object.kind} ${namespacedName(object.ref)}`
   const isNew = before === ''
   const copyDiff = () => void copyText(formatTextDiff(name, lines), 'the diff')
   return (

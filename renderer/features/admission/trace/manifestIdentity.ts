@@ -1,19 +1,11 @@
 import type { Discovery } from '#shared/ipc/index.ts'
-import { parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
-
-/** The identity of the object in a manifest, extracted with regular expressions instead of a YAML parser. */
-export interface ManifestIdentity {
-  readonly apiVersion: string
-  readonly kind: string
-  readonly namespace: string
-  readonly name: string
-}
+import { type ManifestRef, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
 
 /** Only this many characters are searched. */
 const maxSearchLength = 200_000
 
 /** Works on incomplete text. Missing fields are empty. */
-export function parseManifestIdentity(text: string): ManifestIdentity {
+export function parseManifestIdentity(text: string): ManifestRef {
   const head = text.slice(0, maxSearchLength).replaceAll('\r\n', '\n')
   if (/^\s*\{/.test(head)) return parseJsonIdentity(head)
   const topLevelField = (field: string) =>
@@ -34,7 +26,7 @@ export function parseManifestIdentity(text: string): ManifestIdentity {
   }
 }
 
-function parseJsonIdentity(text: string): ManifestIdentity {
+function parseJsonIdentity(text: string): ManifestRef {
   const findField = (field: string, source: string) =>
     new RegExp(`"${field}"\\s*:\\s*"([^"]*)"`).exec(source)?.[1] ?? ''
   const metadata = /"metadata"\s*:\s*(\{[\s\S]*)/.exec(text)?.[1] ?? ''
@@ -54,7 +46,7 @@ function parseScalar(text: string | undefined): string {
 /** The resource of an object's kind. Null if the kind is missing or not served. */
 export function findServedKind(
   discovery: Discovery | null,
-  { apiVersion, kind }: ManifestIdentity,
+  { apiVersion, kind }: ManifestRef,
 ): ResourceInfo | null {
   if (apiVersion === '' || kind === '') return null
   const { group, version } = parseApiVersion(apiVersion)

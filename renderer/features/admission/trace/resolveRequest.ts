@@ -1,7 +1,7 @@
 import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
-import { type Resource, type ResourceInfo, toResource } from '#shared/kube/index.ts'
-import { findServedKind, type ManifestIdentity, parseManifestIdentity } from './manifestIdentity.ts'
+import { type ManifestRef, type Resource, type ResourceInfo, toResource } from '#shared/kube/index.ts'
+import { findServedKind, parseManifestIdentity } from './manifestIdentity.ts'
 
 /** Either a complete request that can be traced, or the input field that is still missing. */
 export type ResolvedRequest =
@@ -57,7 +57,7 @@ export function resolveRequest(
 /** A placeholder for a manifest without a kind, so that its syntax errors are reported first. */
 const placeholderResource: Resource = { group: '', version: 'v1', resource: 'pods' }
 
-function formatKindError({ apiVersion, kind }: ManifestIdentity): string {
+function formatKindError({ apiVersion, kind }: ManifestRef): string {
   if (apiVersion === '' || kind === '')
     return 'The object has no kind. Set apiVersion and kind in the YAML, or use the Kind menu.'
   return `The API server does not serve ${kind} in ${apiVersion}.`

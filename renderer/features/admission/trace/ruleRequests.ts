@@ -1,13 +1,9 @@
+import type { Rule } from '#shared/admission/model/rules.ts'
 import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /** The fields that policy rules and webhook rules share. */
-export interface AdmissionRule {
-  readonly operations: readonly string[]
-  readonly apiGroups: readonly string[]
-  readonly apiVersions: readonly string[]
-  readonly resources: readonly string[]
-}
+export type AdmissionRule = Pick<Rule, 'operations' | 'apiGroups' | 'apiVersions' | 'resources'>
 
 /** A request that matches a rule. */
 export interface RuleRequest {
