@@ -76,6 +76,10 @@ export function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error)
 }
 
+export function asError(reason: unknown): Error {
+  return reason instanceof Error ? reason : new Error(String(reason))
+}
+
 /** Converts any thrown value to an error body. Unexpected errors become `internal`. */
 export function errorBody(error: unknown): AppErrorBody {
   return isAppError(error) ? error.body : { kind: 'internal', message: errorMessage(error) }

@@ -36,6 +36,16 @@ export function renameKeys(object: object, names: Readonly<Record<string, string
   return Object.fromEntries(Object.entries(object).map(([key, item]) => [ownValue(names, key) ?? key, item]))
 }
 
+/** Copies a JSON value, and transforms every key and string in it. */
+export function mapStrings(value: unknown, transform: (text: string) => string): unknown {
+  if (typeof value === 'string') return transform(value)
+  if (Array.isArray(value)) return value.map(item => mapStrings(item, transform))
+  if (!isMapping(value)) return value
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [transform(key), mapStrings(item, transform)]),
+  )
+}
+
 /** Returns an own property. Use it for untrusted keys, which could name an inherited property. */
 export function ownValue<Value>(
   record: Readonly<Record<string, Value>> | null | undefined,

@@ -12,7 +12,7 @@ const bom = 0xfeff
  * become a lone surrogate so that `parseManifest` can report their position.
  */
 export function decodeText(bytes: Uint8Array): { readonly text: string; readonly encoding: FileEncoding } {
-  const encoding = detectEncoding(bytes)
+  const encoding = detectFileEncoding(bytes)
   const text =
     encoding.charset === 'utf-8' ? decodeUtf8(bytes) : decodeUtf16(bytes, encoding.charset === 'utf-16le')
   return { text: text.charCodeAt(0) === bom ? text.slice(1) : text, encoding }
@@ -30,7 +30,8 @@ export function encodeText(text: string, encoding: FileEncoding): Uint8Array {
   return bytes
 }
 
-function detectEncoding(bytes: Uint8Array): FileEncoding {
+/** Detects the encoding from the BOM, or else from the position of null bytes. */
+export function detectFileEncoding(bytes: Uint8Array): FileEncoding {
   const [a, b, c, d] = bytes
   if (a === 0xef && b === 0xbb && c === 0xbf) return { charset: 'utf-8', hasBom: true }
   if (a === 0xff && b === 0xfe) return { charset: 'utf-16le', hasBom: true }

@@ -8,6 +8,13 @@ export function excerpt(text: string, length: number): string {
   return text.length <= length ? text : `${text.slice(0, length)}…`
 }
 
+/** Truncates text without an ellipsis, and without splitting a surrogate pair. */
+export function cutText(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text
+  const last = text.charCodeAt(maxLength - 1)
+  return text.slice(0, last >= 0xd800 && last < 0xdc00 ? maxLength - 1 : maxLength)
+}
+
 /** Decodes UTF-8 and keeps a BOM. Returns null for invalid input. */
 export function decodeUtf8(bytes: Uint8Array): string | null {
   try {

@@ -2,7 +2,7 @@ import { Buffer } from 'node:buffer'
 import { Duplex } from 'node:stream'
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ChannelSocket, ClusterSession } from '#main/cluster/session/index.ts'
-import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, asError } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { encodeFrame } from './remoteProcess.ts'
 
@@ -145,8 +145,4 @@ class PortStream extends Duplex {
     const resource = `forward to port ${port} of pod ${namespace}/${pod}`
     return { kind, message, context: this.#context, resource }
   }
-}
-
-function asError(error: unknown): Error {
-  return error instanceof Error ? error : new Error(String(error))
 }

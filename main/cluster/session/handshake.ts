@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import type { Dispatcher } from 'undici'
+import { asError } from '#shared/errors/index.ts'
 import { userAgent } from './connectionPool.ts'
 import { raceWithAbort } from './raceWithAbort.ts'
 import type { RequestConfig } from './transport.ts'
@@ -107,8 +108,4 @@ function dispatchUpgrade(
 /** RFC 6455, section 4.2.2. */
 function computeAcceptKey(key: string): string {
   return createHash('sha1').update(`${key}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`).digest('base64')
-}
-
-function asError(reason: unknown): Error {
-  return reason instanceof Error ? reason : new Error(String(reason))
 }

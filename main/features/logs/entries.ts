@@ -1,6 +1,7 @@
 import type { LogEntry, LogSpan, PodLogLine } from '#shared/ipc/index.ts'
 import type { ParsedAnsiLine } from '#shared/logs/ansi.ts'
 import { parseJsonFields } from '#shared/logs/fields.ts'
+import { cutText } from '#shared/text/index.ts'
 import { type Block, levelName, noticeCode } from './block.ts'
 import { decodeLine, maxSearchBytes, toSearchText } from './decodeLine.ts'
 import { type LineStore, maxLineBytes } from './lineStore.ts'
@@ -74,7 +75,7 @@ export class EntryRenderer {
     const bytes = block.text(seq)
     const maxLength = this.#remainingLength > 0 ? maxLineLength : shortLineLength
     const line = this.#getRenderedLine(seq, bytes, maxLength)
-    const text = truncate(line.visible.text, maxLength)
+    const text = cutText(line.visible.text, maxLength)
     this.#remainingLength -= text.length
     const fields = maxLength === maxLineLength ? this.#getFields(line, bytes) : null
     return {
@@ -130,7 +131,7 @@ export class EntryRenderer {
 function renderLine(bytes: Buffer, maxLength: number): RenderedLine {
   const maxBytes = maxBytesForLength(maxLength)
   const { text, spans } = decodeLine(bytes, maxBytes)
-  const visibleText = truncate(text, maxLength)
+  const visibleText = cutText(text, maxLength)
   return {
     visible: { text: visibleText, spans: truncateSpans(spans, visibleText.length) },
     maxLength,
@@ -142,13 +143,6 @@ function renderLine(bytes: Buffer, maxLength: number): RenderedLine {
 /** Bytes to decode for `maxLength` characters, allowing for UTF-8 and escape sequences. */
 function maxBytesForLength(maxLength: number): number {
   return 4 * maxLength + 4096
-}
-
-/** Avoids splitting a surrogate pair. */
-function truncate(text: string, maxLength: number): string {
-  if (text.length <= maxLength) return text
-  const last = text.charCodeAt(maxLength - 1)
-  return text.slice(0, last >= 0xd800 && last <= 0xdbff ? maxLength - 1 : maxLength)
 }
 
 function truncateSpans(spans: readonly LogSpan[], maxLength: number): readonly LogSpan[] {

@@ -1,3 +1,4 @@
+import { durationUnits } from '#shared/cel/kubernetes/index.ts'
 import {
   byteLength,
   dnsLabelErrors,
@@ -141,17 +142,6 @@ function isRgbColor(text: string): boolean {
   return new RegExp(`^rgb\\(\\s*${part}\\s*,\\s*${part}\\s*,\\s*${part}\\s*\\)$`).test(text)
 }
 
-const durationUnits: readonly (readonly string[])[] = [
-  ['ns', 'nano'],
-  ['us', 'µs', 'micro'],
-  ['ms', 'milli'],
-  ['s', 'sec'],
-  ['m', 'min'],
-  ['h', 'hr', 'hour'],
-  ['d', 'day'],
-  ['w', 'wk', 'week'],
-]
-
 /** Accepts a Go duration or text such as `2 days`. A unit's longest name matches as a prefix. */
 function isDuration(text: string): boolean {
   if (/^[+-]?(0|((\d+(\.\d*)?|\.\d+)(ns|us|µs|μs|ms|s|m|h))+)$/.test(text)) return true
@@ -159,6 +149,6 @@ function isDuration(text: string): boolean {
   if (components.some(([, number = '']) => number.length > 19 || BigInt(number) >= 2n ** 63n)) return false
   return components.some(([, , word = '']) => {
     const unit = word.toLowerCase()
-    return durationUnits.some(names => names.includes(unit) || unit.startsWith(names.at(-1) ?? ''))
+    return durationUnits.some(([, names]) => names.includes(unit) || unit.startsWith(names.at(-1) ?? ''))
   })
 }

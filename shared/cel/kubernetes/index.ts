@@ -15,6 +15,7 @@ export { type ExpressionRole, getCompatibilityMinor, PolicyCompiler } from './po
 export { type Rule, RuleCompiler, rulesCostBudget } from './rules.ts'
 export { readSchema } from './schema.ts'
 export { declareSchema } from './schemaTypes.ts'
+export { durationUnits } from './schemaValues.ts'
 export { createTypeProvider } from './structs.ts'
 export { toPatchJson } from './toJson.ts'
 export { DeclaredVariables } from './variables.ts'

@@ -92,7 +92,7 @@ function toTypedString(text: string, format: string): Result {
 }
 
 /** Unit names in addition to Go's syntax. The last name in each row matches as a prefix. */
-const durationUnits: readonly (readonly [nanoseconds: bigint, names: readonly string[]])[] = [
+export const durationUnits: readonly (readonly [nanoseconds: bigint, names: readonly string[]])[] = [
   [1n, ['ns', 'nano']],
   [1000n, ['us', 'µs', 'micro']],
   [1_000_000n, ['ms', 'milli']],

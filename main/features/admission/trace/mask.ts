@@ -1,5 +1,13 @@
 import type { Trace } from '#shared/apiserver/request/types.ts'
-import { fieldsOf, isMapping, type KubeObject, stringsOf, textAt, tryParseJson } from '#shared/kube/index.ts'
+import {
+  fieldsOf,
+  isMapping,
+  type KubeObject,
+  mapStrings,
+  stringsOf,
+  textAt,
+  tryParseJson,
+} from '#shared/kube/index.ts'
 import { FragmentMatcher } from './fragmentMatcher.ts'
 
 /** Masking shorter values would hide ordinary words. */
@@ -124,13 +132,4 @@ function createTextMasker(values: ReadonlySet<string>): (text: string) => string
       : text
     return fragmentMatcher.replace(replaced).replaceAll(placeholder, maskedText)
   }
-}
-
-function mapStrings(value: unknown, transform: (text: string) => string): unknown {
-  if (typeof value === 'string') return transform(value)
-  if (Array.isArray(value)) return value.map(item => mapStrings(item, transform))
-  if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [transform(name), mapStrings(item, transform)]),
-  )
 }

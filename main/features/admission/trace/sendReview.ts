@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { connect, type TLSSocket } from 'node:tls'
+import { readUpTo } from '#main/cluster/api/index.ts'
 import { getTrustOptions, verifyHostname } from '#main/cluster/session/index.ts'
 import { serviceOf } from '#shared/admission/model/webhooks.ts'
 import type { DirectCall } from '#shared/admission/trace/directCall.ts'
@@ -81,17 +82,8 @@ async function post(socket: TLSSocket, call: DirectCall, signal: AbortSignal): P
       `The webhook responded with HTTP ${statusCode}. It may accept only the API server’s credentials.`,
     )
   if (statusCode > 206) return { type: 'failed', message: `the webhook responded with HTTP ${statusCode}` }
-  return readResponse(review, await readBody(response))
-}
-
-async function readBody(response: AsyncIterable<Buffer>): Promise<string> {
-  const chunks: Buffer[] = []
-  let bytes = 0
-  for await (const chunk of response) {
-    bytes += chunk.length
-    if (bytes > maxResponseMiB * 2 ** 20)
-      throw appError('invalid', `The webhook’s response is larger than ${maxResponseMiB} MiB.`)
-    chunks.push(chunk)
-  }
-  return Buffer.concat(chunks).toString()
+  const body = await readUpTo(response, maxResponseMiB * 2 ** 20)
+  if (body.length > maxResponseMiB * 2 ** 20)
+    throw appError('invalid', `The webhook’s response is larger than ${maxResponseMiB} MiB.`)
+  return readResponse(review, body.toString())
 }

@@ -1,3 +1,5 @@
+import { detectFileEncoding, type FileEncoding } from '#shared/manifest/encoding.ts'
+
 export interface PeekResult {
   /** The first bytes. Shorter than requested if the source ends early. */
   readonly head: Buffer
@@ -51,19 +53,12 @@ export function asBuffer(chunk: Uint8Array): Buffer {
   return Buffer.isBuffer(chunk) ? chunk : Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length)
 }
 
-type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be'
+type Encoding = FileEncoding['charset']
 
-/** Detects the encoding from the BOM, or else from the position of null bytes. */
 export function detectEncoding(head: Buffer): { readonly encoding: Encoding; readonly bomLength: number } {
-  const [a, b, c] = head
-  if (a === 0xef && b === 0xbb && c === 0xbf) return { encoding: 'utf-8', bomLength: 3 }
-  if (a === 0xff && b === 0xfe) return { encoding: 'utf-16le', bomLength: 2 }
-  if (a === 0xfe && b === 0xff) return { encoding: 'utf-16be', bomLength: 2 }
-  if (a !== undefined && b !== undefined && head.length % 2 === 0) {
-    if (a !== 0 && b === 0 && head[3] === 0) return { encoding: 'utf-16le', bomLength: 0 }
-    if (a === 0 && b !== 0 && head[2] === 0) return { encoding: 'utf-16be', bomLength: 0 }
-  }
-  return { encoding: 'utf-8', bomLength: 0 }
+  const { charset, hasBom } = detectFileEncoding(head)
+  const bomLength = charset === 'utf-8' ? 3 : 2
+  return { encoding: charset, bomLength: hasBom ? bomLength : 0 }
 }
 
 /** Transcodes to UTF-8 and strips the BOM. */

@@ -1,13 +1,12 @@
 import type { LogEntry, LogNotice, PodLogLine } from '#shared/ipc/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
-import { formatBytes } from '#shared/text/index.ts'
+import { cutText, formatBytes } from '#shared/text/index.ts'
 import {
   countHiddenChars,
   getFieldText,
   type LineRenderOptions,
   levelLabels,
   maxRenderedLength,
-  truncateText,
 } from './cells.ts'
 import styles from './Lines.module.css'
 import spanStyles from './Spans.module.css'
@@ -147,7 +146,7 @@ export class LogRow {
   }
 
   #showText(entry: PodLogLine): void {
-    const text = truncateText(entry.text, maxRenderedLength)
+    const text = cutText(entry.text, maxRenderedLength)
     const matches = entry.isMatch ? (this.#options.findMatches?.(text) ?? []) : []
     setSegments(this.#text, splitSegments(text, entry.spans, matches))
     const hiddenLength = countHiddenChars(entry)

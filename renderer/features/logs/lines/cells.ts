@@ -1,6 +1,7 @@
 import type { LogTimeFormat } from '#renderer/routing/index.ts'
 import type { LogLevelName, PodLogLine } from '#shared/ipc/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
+import { cutText } from '#shared/text/index.ts'
 import type { TextRange } from './segments.ts'
 import type { SourceTag } from './sources.ts'
 
@@ -28,16 +29,9 @@ export function countHiddenChars({ text, truncatedLength }: PodLogLine): number 
   return truncatedLength + Math.max(0, text.length - maxRenderedLength)
 }
 
-/** Truncates text without splitting a surrogate pair. */
-export function truncateText(text: string, maxLength: number): string {
-  if (text.length <= maxLength) return text
-  const last = text.charCodeAt(maxLength - 1)
-  return text.slice(0, last >= 0xd800 && last < 0xdc00 ? maxLength - 1 : maxLength)
-}
-
 /** Returns a field's text, or an empty string if the line has no such key. */
 export function getFieldText(line: PodLogLine, key: string): string {
-  return line.fields === null ? '' : truncateText(ownValue(line.fields, key) ?? '', maxCellLength)
+  return line.fields === null ? '' : cutText(ownValue(line.fields, key) ?? '', maxCellLength)
 }
 
 /** `none` is for lines without a level. */

@@ -8,6 +8,7 @@ import {
   type KubeObject,
   listAt,
   listOf,
+  mapStrings,
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
@@ -33,15 +34,6 @@ const legacyControllers = [...controllers, controller('', 'ReplicationController
 
 const getTemplatePath = ({ kind }: AutogenTarget): string =>
   kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template'
-
-function mapStrings(value: unknown, transform: (text: string) => string): unknown {
-  if (typeof value === 'string') return transform(value)
-  if (Array.isArray(value)) return value.map(item => mapStrings(item, transform))
-  if (!isMapping(value)) return value
-  return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [transform(key), mapStrings(item, transform)]),
-  )
-}
 
 const hasPod = (kinds: readonly string[]): boolean => kinds.some(kind => parseKind(kind).kind === 'Pod')
 
