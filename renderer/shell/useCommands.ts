@@ -1,5 +1,5 @@
 import { useCallback, useEffect } from 'react'
-import { pickPaths } from '#renderer/components/panels/saving.ts'
+import { pickPaths } from '#renderer/components/panels/pickPaths.ts'
 import { announce, announceError, useLatest } from '#renderer/components/ui/index.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { showAddDialog } from '#renderer/features/contexts/index.ts'

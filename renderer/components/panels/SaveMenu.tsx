@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useState } from 'react'
-import { DropdownButton, Menu, type MenuEntry, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
-import { createSaveProps } from './saving.ts'
+import { DropdownButton, Menu, type MenuEntry } from '#renderer/components/ui/index.ts'
+import { SaveToFolderDialog } from './SaveToFolderDialog.tsx'
 
 export interface SaveFormat {
   readonly label: string
@@ -31,11 +31,7 @@ export function SaveMenu({ label, formats, trigger, copy }: SaveMenuProps): Reac
         entries={copy ? [...entries, copy] : entries}
       />
       {format && (
-        <SaveToFolderDialog
-          title={format.title}
-          {...createSaveProps(format.save)}
-          onClose={() => setSelected(null)}
-        />
+        <SaveToFolderDialog title={format.title} save={format.save} onClose={() => setSelected(null)} />
       )}
     </>
   )

@@ -11,17 +11,13 @@ export interface OperationDialogRequest {
   readonly initial?: Operation
 }
 
-const store = create<{ readonly request: OperationDialogRequest | null }>()(() => ({ request: null }))
-
 /** The request for the open dialog, or null. */
-export function useOperationDialog(): OperationDialogRequest | null {
-  return store(state => state.request)
-}
+export const useOperationDialog = create<OperationDialogRequest | null>()(() => null)
 
 export function openOperation(request: OperationDialogRequest): void {
-  store.setState({ request })
+  useOperationDialog.setState(request, true)
 }
 
 export function closeOperation(): void {
-  store.setState({ request: null })
+  useOperationDialog.setState(null, true)
 }

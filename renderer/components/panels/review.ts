@@ -7,34 +7,25 @@ import type { DraftChoices, Plan } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { openInDock } from './dock.ts'
 
-/** The plan under review, and the ID of the run (a plan being applied) that the dock shows. */
-const useReviewStore = create<{ readonly plan: Plan | null; readonly run: string | null }>()(() => ({
-  plan: null,
-  run: null,
-}))
+/** The plan under review. */
+export const useReviewPlan = create<Plan | null>()(() => null)
+
+/** The ID of the run (a plan being applied) that the dock shows. Null selects the newest run. */
+export const useSelectedRunId = create<string | null>()(() => null)
 
 /** Opens the review dialog, where the user inspects a plan and applies it. */
 export function openReview(plan: Plan): void {
-  useReviewStore.setState({ plan })
-}
-
-export function useReviewPlan(): Plan | null {
-  return useReviewStore(state => state.plan)
+  useReviewPlan.setState(plan, true)
 }
 
 export function closeReview(): void {
-  useReviewStore.setState({ plan: null })
+  useReviewPlan.setState(null, true)
 }
 
 /** Shows a run's progress in the dock. */
 export function showRun(runId: string): void {
-  useReviewStore.setState({ run: runId })
+  useSelectedRunId.setState(runId)
   openInDock({ kind: 'runs' })
-}
-
-/** The selected run's ID. Null selects the newest run. */
-export function useSelectedRunId(): string | null {
-  return useReviewStore(state => state.run)
 }
 
 /** The drafts whose editor starts the review as soon as it opens. */

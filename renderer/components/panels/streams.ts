@@ -11,15 +11,11 @@ export interface StreamDialogRequest {
   readonly objectRef: ObjectRef
 }
 
-const useDialogStore = create<{ readonly request: StreamDialogRequest | null }>()(() => ({ request: null }))
-
 /** The request for the open dialog, or null. */
-export function useStreamDialog(): StreamDialogRequest | null {
-  return useDialogStore(state => state.request)
-}
+export const useStreamDialog = create<StreamDialogRequest | null>()(() => null)
 
 export function closeStreamDialog(): void {
-  useDialogStore.setState({ request: null })
+  useStreamDialog.setState(null, true)
 }
 
 /** Follows logs in the dock. */
@@ -28,5 +24,5 @@ export function openLogs(context: ContextId, target: LogTarget, title: string): 
 }
 
 export function openStreamDialog(request: StreamDialogRequest): void {
-  useDialogStore.setState({ request })
+  useStreamDialog.setState(request, true)
 }

@@ -20,6 +20,7 @@ export function useAction(onError?: (error: unknown) => void) {
     run,
     isBusy,
     error,
+    setError,
     clearError: () => setError(null),
     /** Reports invalid input. */
     fail: (message: string) => setError({ kind: 'invalid', message }),

@@ -3,7 +3,11 @@ import { escapeHidden } from '#shared/kube/index.ts'
 
 /** Lets a long name wrap after any of `-./:_`, and at camelCase boundaries. */
 export function BreakableName({ name }: { readonly name: string }) {
-  const parts = splitName(escapeHidden(name))
+  return <BreakableText parts={splitName(escapeHidden(name))} />
+}
+
+/** Text that can wrap between its parts. */
+export function BreakableText({ parts }: { readonly parts: readonly string[] }) {
   return parts.map((part, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: name segments have no stable ID
     <Fragment key={index}>

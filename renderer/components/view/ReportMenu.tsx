@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { Banner, Dialog, DropdownButton, Menu, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
+import { SaveToFolderDialog } from '#renderer/components/panels/SaveToFolderDialog.tsx'
+import { Banner, Dialog, DropdownButton, Menu } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { Contract, ParamsOf } from '#shared/ipc/index.ts'
@@ -33,8 +33,8 @@ function ReportDialog({ params, onClose }: Readonly<{ params: ReportParams; onCl
   if (value?.file && value.file.text.length <= maxLength) {
     const { name, text, incomplete } = value.file
     const title = incomplete.length > 0 ? 'Save incomplete report' : 'Save report'
-    const props = createSaveProps(folder => engine.call('report.save', { folder, name, text }))
-    return <SaveToFolderDialog title={title} {...props} onClose={onClose} />
+    const save = (folder: string) => engine.call('report.save', { folder, name, text })
+    return <SaveToFolderDialog title={title} save={save} onClose={onClose} />
   }
   const failure = value?.file ? 'The report exceeds 12 MB. Run gatehouse report instead.' : error?.message
   const progress = value ? `Read ${value.done} of ${value.total} sections…` : 'Reading…'

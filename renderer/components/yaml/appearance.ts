@@ -1,5 +1,5 @@
-import { type Extension, RangeSetBuilder } from '@codemirror/state'
-import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
+import type { Extension } from '@codemirror/state'
+import { Decoration, EditorView } from '@codemirror/view'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import { viewportDecorations } from './viewportDecorations.ts'
 
@@ -36,21 +36,10 @@ const guideTheme = EditorView.theme({
   ),
 })
 
-const guidePlugin = viewportDecorations(buildGuides)
-
-function buildGuides(view: EditorView): DecorationSet {
-  const builder = new RangeSetBuilder<Decoration>()
-  for (const { from, to } of view.visibleRanges) {
-    for (let position = from; position <= to; ) {
-      const line = view.state.doc.lineAt(position)
-      const level = getIndentLevel(line.text)
-      const decoration = guideDecorations[level]
-      if (decoration !== undefined && level > 0) builder.add(line.from, line.from, decoration)
-      position = line.to + 1
-    }
-  }
-  return builder.finish()
-}
+const guidePlugin = viewportDecorations(({ text, from }) => {
+  const level = getIndentLevel(text)
+  return level > 0 ? guideDecorations[level]?.range(from) : undefined
+})
 
 export const completionStyles = {
   '.cm-tooltip-autocomplete > ul': { fontFamily: 'var(--font-mono)', maxHeight: '16em' },

@@ -1,8 +1,26 @@
-import type { Extension } from '@codemirror/state'
-import { type DecorationSet, type EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view'
+import type { Extension, Line, Range } from '@codemirror/state'
+import {
+  Decoration,
+  type DecorationSet,
+  type EditorView,
+  ViewPlugin,
+  type ViewUpdate,
+} from '@codemirror/view'
 
-/** Decorations that are rebuilt when the document or the viewport changes. */
-export function viewportDecorations(build: (view: EditorView) => DecorationSet): Extension {
+/** Decorates each visible line, and again when the document or the viewport changes. */
+export function viewportDecorations(decorate: (line: Line) => Range<Decoration> | undefined): Extension {
+  const build = (view: EditorView): DecorationSet => {
+    const ranges: Range<Decoration>[] = []
+    for (const { from, to } of view.visibleRanges) {
+      for (let position = from; position <= to; ) {
+        const line = view.state.doc.lineAt(position)
+        const range = decorate(line)
+        if (range !== undefined) ranges.push(range)
+        position = line.to + 1
+      }
+    }
+    return Decoration.set(ranges)
+  }
   return ViewPlugin.fromClass(
     class {
       decorations: DecorationSet

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { pickPaths } from '#renderer/components/panels/saving.ts'
+import { pickPaths } from '#renderer/components/panels/pickPaths.ts'
 import { column, type LocalRow } from '#renderer/components/table/index.ts'
 import {
   Button,

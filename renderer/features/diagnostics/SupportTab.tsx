@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { pickPaths } from '#renderer/components/panels/saving.ts'
+import { pickPaths } from '#renderer/components/panels/pickPaths.ts'
 import {
   announce,
   Banner,

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { Banner, Button, Checkbox, SaveToFolderDialog, Select } from '#renderer/components/ui/index.ts'
+import { SaveToFolderDialog } from '#renderer/components/panels/SaveToFolderDialog.tsx'
+import { Banner, Button, Checkbox, Select } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { compareVersions } from '#shared/apiserver/schema/deprecation.ts'
 import { getCrdVersions } from '#shared/kinds/index.ts'
@@ -67,11 +67,11 @@ export function RetireVersionForm({
       {isSaving && (
         <SaveToFolderDialog
           title="Save backup"
-          {...createSaveProps(async folder => {
+          save={async folder => {
             const saved = await engine.call('operations.saveBackup', { context, ref, version, folder })
             setOtherPaths(saved.otherPaths)
             return saved
-          })}
+          }}
           onClose={() => setIsSaving(false)}
         />
       )}

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 import { openInDock } from '#renderer/components/panels/dock.ts'
-import { announce } from '#renderer/components/ui/index.ts'
+import { announce, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useTransfers } from '#renderer/platform/live/index.ts'
-import { type AppErrorBody, errorBody } from '#shared/errors/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
 import type { ContainerTarget } from './containerTarget.ts'
 
@@ -26,8 +26,7 @@ export interface TransferStarter {
 /** Starts a transfer and shows it in the dock once it is running. Startup errors are returned instead. */
 export function useStartTransfer(target: ContainerTarget, onStarted: () => void): TransferStarter {
   const [id, setId] = useState('')
-  const [isRequesting, setIsRequesting] = useState(false)
-  const [failure, setFailure] = useState<AppErrorBody | null>(null)
+  const { run, isBusy, error, setError, clearError } = useAction()
   const transfer = useTransfers()?.find(candidate => candidate.id === id)
   const handledId = useRef('')
   useEffect(() => {
@@ -42,19 +41,11 @@ export function useStartTransfer(target: ContainerTarget, onStarted: () => void)
       openInDock({ kind: 'transfers' })
       return
     }
-    setFailure(transfer.reason ?? null)
+    setError(transfer.reason ?? null)
     // Nothing was copied and the dialog shows the error, so remove the transfer from the list.
     engine.call('transfers.remove', { id: transfer.id }).catch(() => undefined)
-  }, [transfer, onStarted])
-  const start = async (request: TransferRequest) => {
-    setIsRequesting(true)
-    setFailure(null)
-    try {
-      setId((await engine.call('transfers.start', { ...target, ...request })).id)
-    } catch (error) {
-      setFailure(errorBody(error))
-    }
-    setIsRequesting(false)
-  }
-  return { isStarting: isRequesting || id !== '', failure, start, clearFailure: () => setFailure(null) }
+  }, [transfer, onStarted, setError])
+  const start = (request: TransferRequest) =>
+    run(async () => setId((await engine.call('transfers.start', { ...target, ...request })).id))
+  return { isStarting: isBusy || id !== '', failure: error, start, clearFailure: clearError }
 }

@@ -1,5 +1,5 @@
-import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { Button, ContextName, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
+import { SaveToFolderDialog } from '#renderer/components/panels/SaveToFolderDialog.tsx'
+import { Button, ContextName } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
@@ -49,7 +49,7 @@ export function EditFooter({ context, draftState, planner, onReview, ...saving }
       {saving.isSaving && (
         <SaveToFolderDialog
           title={`Save ${draft.file}`}
-          {...createSaveProps(folder => engine.call('writes.saveFile', { id: draft.id, text, folder }))}
+          save={folder => engine.call('writes.saveFile', { id: draft.id, text, folder })}
           onClose={() => saving.onSavingChange(false)}
         />
       )}

@@ -1,15 +1,11 @@
 import { create } from 'zustand'
 import { type EngineConnection, engine } from '#renderer/platform/bridge/index.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
 import type {
   ConnectionStats,
   ContextEntry,
-  ContextList,
   Contract,
   ForwardList,
   LeftoverPod,
-  RunningSignIn,
-  RunSummary,
   SessionState,
   Settings,
   Snapshot,
@@ -24,57 +20,43 @@ const streamOpeners: (() => void)[] = []
 
 /** Creates a store for a stream without parameters. `startStores` opens the stream. */
 function createStreamStore<S extends StreamName>(name: S) {
-  const store = create<{ readonly value: ValueOf<Contract[S]> | null }>()(() => ({ value: null }))
+  const store = create<ValueOf<Contract[S]> | null>()(() => null)
   streamOpeners.push(() =>
-    engine.openStream(name, {} as never, { value: value => store.setState({ value }) }),
+    engine.openStream(name, {} as never, { value: value => store.setState(value, true) }),
   )
   return store
 }
 
-const contextStore = createStreamStore('contexts.list')
-const sessionStore = createStreamStore('contexts.sessions')
-const signInStore = createStreamStore('signIns.running')
-const settingsStore = createStreamStore('settings.get')
-const settingsProblemStore = createStreamStore('settings.problem')
+/** The contexts of all kubeconfig files. Null until loaded. */
+export const useContextList = createStreamStore('contexts.list')
+/** The sessions that are not closed, in the order they were opened. Null until loaded. */
+export const useSessions = createStreamStore('contexts.sessions')
+export const useSignIns = createStreamStore('signIns.running')
+/** Null until loaded. */
+export const useSettings = createStreamStore('settings.get')
+/** The error from reading or writing the settings file, or null. */
+export const useSettingsProblem = createStreamStore('settings.problem')
 const statsStore = createStreamStore('diagnostics.connectionStats')
-const snapshotStore = createStreamStore('snapshots.list')
+/** All registered snapshots. Null until loaded. */
+export const useSnapshots = createStreamStore('snapshots.list')
 const terminalStore = createStreamStore('terminals.list')
 const forwardStore = createStreamStore('forwards.list')
 const transferStore = createStreamStore('transfers.list')
-const runStore = createStreamStore('writes.runs')
-const connectionStore = create<{ readonly value: EngineConnection }>()(() => ({
-  value: { status: 'connecting' },
-}))
+/** Executions of write plans, including finished ones. Null until loaded. */
+export const useWriteRuns = createStreamStore('writes.runs')
+export const useEngineConnection = create<EngineConnection>()(() => ({ status: 'connecting' }))
 
 /** Opens the streams that stay open for the lifetime of the page. Call once at startup. */
 export function startStores(): void {
-  engine.connection.subscribe(value => connectionStore.setState({ value }))
+  engine.connection.subscribe(value => useEngineConnection.setState(value, true))
   engine.start()
-  connectionStore.setState({ value: engine.connection.get() })
+  useEngineConnection.setState(engine.connection.get(), true)
   for (const open of streamOpeners) open()
-}
-
-/** The error from reading or writing the settings file, or null. */
-export function useSettingsProblem(): AppErrorBody | null {
-  return settingsProblemStore(state => state.value)
-}
-
-export function useSignIns(): readonly RunningSignIn[] | null {
-  return signInStore(state => state.value)
-}
-
-export function useEngineConnection(): EngineConnection {
-  return connectionStore(state => state.value)
-}
-
-/** The contexts of all kubeconfig files. Null until loaded. */
-export function useContextList(): ContextList | null {
-  return contextStore(state => state.value)
 }
 
 /** Returns a context's entry. An open context that was removed from its kubeconfig keeps its last entry. */
 export function useContextEntry(context: ContextId): ContextEntry | null {
-  const currentEntry = contextStore(state => state.value?.contexts.find(({ id }) => id === context) ?? null)
+  const currentEntry = useContextList(value => value?.contexts.find(({ id }) => id === context) ?? null)
   const change = useSession(context)?.entryChange
   return currentEntry ?? (change?.type === 'gone' ? change.entry : null)
 }
@@ -83,10 +65,10 @@ export function useContextEntry(context: ContextId): ContextEntry | null {
 export function waitForContext(context: ContextId): Promise<ContextEntry | null> {
   const { promise, resolve } = Promise.withResolvers<ContextEntry | null>()
   const check = (): void => {
-    const found = contextStore.getState().value?.contexts.find(({ id }) => id === context)
+    const found = useContextList.getState()?.contexts.find(({ id }) => id === context)
     if (found !== undefined) resolve(found)
   }
-  const unsubscribe = contextStore.subscribe(check)
+  const unsubscribe = useContextList.subscribe(check)
   const timer = setTimeout(() => resolve(null), contextWaitTimeoutMs)
   check()
   return promise.finally(() => {
@@ -97,59 +79,39 @@ export function waitForContext(context: ContextId): Promise<ContextEntry | null>
 
 const contextWaitTimeoutMs = 3000
 
-/** All registered snapshots. Null until loaded. */
-export function useSnapshots(): readonly Snapshot[] | null {
-  return snapshotStore(state => state.value)
-}
-
 /** The terminals of all contexts, in the order they were opened. Null until loaded. */
 export function useTerminals(): TerminalList['terminals'] | null {
-  return terminalStore(state => state.value?.terminals ?? null)
+  return terminalStore(value => value?.terminals ?? null)
 }
 
 /** Node debug Pods that still exist after their terminals were closed. */
 export function useLeftoverPods(): readonly LeftoverPod[] {
-  return terminalStore(state => state.value?.leftoverPods) ?? noPods
+  return terminalStore(value => value?.leftoverPods) ?? noPods
 }
 const noPods: readonly LeftoverPod[] = []
 
 /** The port forwards of all contexts, including stopped ones. Null until loaded. */
 export function useForwards(): ForwardList['forwards'] | null {
-  return forwardStore(state => state.value?.forwards ?? null)
+  return forwardStore(value => value?.forwards ?? null)
 }
 
 /** File transfers, including finished ones. Null until loaded. */
 export function useTransfers(): readonly Transfer[] | null {
-  return transferStore(state => state.value?.transfers ?? null)
-}
-
-/** Executions of write plans, including finished ones. Null until loaded. */
-export function useWriteRuns(): readonly RunSummary[] | null {
-  return runStore(state => state.value)
+  return transferStore(value => value?.transfers ?? null)
 }
 
 export function useSnapshot(context: ContextId): Snapshot | null {
-  return snapshotStore(state => state.value?.find(entry => entry.context === context) ?? null)
-}
-
-/** The sessions that are not closed, in the order they were opened. Null until loaded. */
-export function useSessions(): readonly SessionState[] | null {
-  return sessionStore(state => state.value)
+  return useSnapshots(value => value?.find(entry => entry.context === context) ?? null)
 }
 
 export function useSession(context: ContextId): SessionState | null {
-  return sessionStore(state => state.value?.find(session => session.context === context) ?? null)
+  return useSessions(value => value?.find(session => session.context === context) ?? null)
 }
 
 /** Returns true while an open context is disconnected, which the connection banner reports. */
 export function useIsDisconnected(context: ContextId): boolean {
   const session = useSession(context)
   return session !== null && session.phase !== 'ready' && session.phase !== 'closed'
-}
-
-/** Null until loaded. */
-export function useSettings(): Settings | null {
-  return settingsStore(state => state.value)
 }
 
 /** The height of a table row in pixels. */
@@ -159,12 +121,12 @@ export function useRowHeight(): number {
 
 /** Returns the current contexts for use outside React. Empty until loaded. */
 export function currentContexts(): readonly ContextEntry[] {
-  return contextStore.getState().value?.contexts ?? []
+  return useContextList.getState()?.contexts ?? []
 }
 
 /** Returns the current settings for use outside React. */
 export function currentSettings(): Settings | null {
-  return settingsStore.getState().value
+  return useSettings.getState()
 }
 
 /**
@@ -172,18 +134,18 @@ export function currentSettings(): Settings | null {
  * the main process reports an error.
  */
 export async function changeSettings(change: Partial<Settings>): Promise<null> {
-  const before = settingsStore.getState().value
-  if (before !== null) settingsStore.setState({ value: { ...before, ...change } })
+  const before = useSettings.getState()
+  if (before !== null) useSettings.setState({ ...before, ...change }, true)
   try {
     return await engine.call('settings.change', change)
   } catch (error) {
-    settingsStore.setState({ value: before })
+    useSettings.setState(before, true)
     throw error
   }
 }
 
 export function useConnectionStats(context: ContextId): ConnectionStats | null {
-  return statsStore(state => state.value?.find(entry => entry.context === context) ?? null)
+  return statsStore(value => value?.find(entry => entry.context === context) ?? null)
 }
 
 export function findContextEntry(context: ContextId): ContextEntry | null {

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
-import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { Button, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
+import { SaveToFolderDialog } from '#renderer/components/panels/SaveToFolderDialog.tsx'
+import { Button } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { RequestProps } from './useTraceRequest.ts'
 
@@ -19,9 +19,7 @@ export function SaveTestButton({ context, request: { resolved, state } }: Reques
       {isDialogOpen && (
         <SaveToFolderDialog
           title="Save as test"
-          {...createSaveProps(folder =>
-            engine.call('admission.saveTest', { context, query: request, folder }),
-          )}
+          save={folder => engine.call('admission.saveTest', { context, query: request, folder })}
           onClose={() => setDialogOpen(false)}
         />
       )}

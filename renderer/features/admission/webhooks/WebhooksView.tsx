@@ -174,12 +174,19 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
   const { webhooks, namespaces } = inventory
   // The status counts respect all other filters.
   const matching = filterWebhooks(webhooks, { ...filter, severity: 'all' })
-  const failingCount = matching.filter(entry => severityOf(entry, statuses) === 'failing').length
-  const atRiskCount = matching.filter(entry => severityOf(entry, statuses) === 'atRisk').length
   const configCount = new Set(visible.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`)).size
   const resources = useMemo(() => getResourceChoices(webhooks), [webhooks])
-  const toggleSeverity = (severity: WebhookFilter['severity']) =>
-    onChange({ ...filter, severity: filter.severity === severity ? 'all' : severity })
+  const renderToggle = (severity: 'failing' | 'atRisk', tone: 'bad' | 'warning', label: string) => {
+    const count = matching.filter(entry => severityOf(entry, statuses) === severity).length
+    const isPressed = filter.severity === severity
+    if (count === 0 && !isPressed) return null
+    const toggle = () => onChange({ ...filter, severity: isPressed ? 'all' : severity })
+    return (
+      <Button variant="quiet" isPressed={isPressed} onPress={toggle}>
+        <Chip tone={tone}>{`${count} ${label}`}</Chip>
+      </Button>
+    )
+  }
   return (
     <div className={styles.toolbar}>
       <TextFilter label="Filter webhooks" {...bindField('text')} />
@@ -188,24 +195,8 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
       {namespaces !== null && (
         <Select label="Namespace:" options={optionsWithAll(namespaces)} {...bindField('namespace')} />
       )}
-      {(failingCount > 0 || filter.severity === 'failing') && (
-        <Button
-          variant="quiet"
-          isPressed={filter.severity === 'failing'}
-          onPress={() => toggleSeverity('failing')}
-        >
-          <Chip tone="bad">{failingCount} failing</Chip>
-        </Button>
-      )}
-      {(atRiskCount > 0 || filter.severity === 'atRisk') && (
-        <Button
-          variant="quiet"
-          isPressed={filter.severity === 'atRisk'}
-          onPress={() => toggleSeverity('atRisk')}
-        >
-          <Chip tone="warning">{atRiskCount} at risk</Chip>
-        </Button>
-      )}
+      {renderToggle('failing', 'bad', 'failing')}
+      {renderToggle('atRisk', 'warning', 'at risk')}
       <span className={styles.hint}>{formatTimeoutHint(visible, filter)}</span>
       <span className={styles.hint}>{formatWildcardHint(visible, filter)}</span>
       <span className={styles.gap} />

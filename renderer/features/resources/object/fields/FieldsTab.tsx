@@ -1,4 +1,4 @@
-import { Fragment, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import {
   Age,
   Button,
@@ -10,6 +10,7 @@ import {
   ScrollGroup,
   Section,
 } from '#renderer/components/ui/index.ts'
+import { BreakableText } from '#renderer/components/view/BreakableName.tsx'
 import { escapeHidden, type KubeObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from '../Object.module.css'
@@ -147,12 +148,5 @@ function formatFieldCount(count: number, total: number): string {
 
 /** Renders a path that wraps only between segments. */
 function PathText({ path }: { readonly path: string }) {
-  const segments = escapeHidden(path).split(/(?=[.[])/)
-  return segments.map((segment, index) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: path segments are identified by position
-    <Fragment key={index}>
-      {index > 0 && <wbr />}
-      {segment}
-    </Fragment>
-  ))
+  return <BreakableText parts={escapeHidden(path).split(/(?=[.[])/)} />
 }

@@ -4,7 +4,6 @@ import { highlightSelectionMatches, openSearchPanel, search, searchKeymap } from
 import { Compartment, EditorState, type Extension } from '@codemirror/state'
 import {
   Decoration,
-  type DecorationSet,
   drawSelection,
   EditorView,
   GutterMarker,
@@ -162,20 +161,9 @@ class FileModeWidget extends WidgetType {
 const fileModePattern = /^\s*(?:- )?(?:defaultMode|mode): (\d+)$/
 
 /** Shows the octal form after each file mode, since the API stores modes in decimal. */
-const octalModeHints = viewportDecorations(decorateFileModes)
-
-function decorateFileModes(view: EditorView): DecorationSet {
-  const decorations = []
-  for (const { from, to } of view.visibleRanges) {
-    for (let position = from; position <= to; ) {
-      const line = view.state.doc.lineAt(position)
-      const mode = fileModePattern.exec(line.text)?.[1]
-      if (mode !== undefined) {
-        const widget = new FileModeWidget(`(0${Number(mode).toString(8)})`)
-        decorations.push(Decoration.widget({ widget, side: 1 }).range(line.to))
-      }
-      position = line.to + 1
-    }
-  }
-  return Decoration.set(decorations)
-}
+const octalModeHints = viewportDecorations(({ text, to }) => {
+  const mode = fileModePattern.exec(text)?.[1]
+  if (mode === undefined) return undefined
+  const widget = new FileModeWidget(`(0${Number(mode).toString(8)})`)
+  return Decoration.widget({ widget, side: 1 }).range(to)
+})
