@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { type Address, formatAddress, parseAddress } from './address.ts'
 
-const store = create<Address>()(() => ({ view: 'contexts' }))
+export const useAddress = create<Address>()(() => ({ view: 'contexts' }))
 
 /** Starts tracking the page's URL. Called once at startup. */
 export function startNavigation(): void {
@@ -10,13 +10,9 @@ export function startNavigation(): void {
   syncFromLocation()
 }
 
-export function useAddress(): Address {
-  return store()
-}
-
 /** Returns the current address, for use outside React components. */
 export function currentAddress(): Address {
-  return store.getState()
+  return useAddress.getState()
 }
 
 /**
@@ -54,5 +50,5 @@ function syncFromLocation(): void {
 }
 
 function setCurrent(next: Address): void {
-  if (formatAddress(next) !== formatAddress(currentAddress())) store.setState(next, true)
+  if (formatAddress(next) !== formatAddress(currentAddress())) useAddress.setState(next, true)
 }

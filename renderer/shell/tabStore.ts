@@ -4,7 +4,7 @@ import { announce } from '#renderer/components/ui/index.ts'
 import { withoutLinkedFilters } from '#renderer/features/resources/index.ts'
 import { type Address, formatAddress, navigate, urlFor, withoutSecrets } from '#renderer/routing/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
-import { type ContextId, ownValue } from '#shared/kube/index.ts'
+import { type ContextId, mapValues, ownValue } from '#shared/kube/index.ts'
 import {
   type ContextTabs,
   closeOthers,
@@ -222,7 +222,5 @@ function sanitizeTabs(contexts: TabState['contexts']): TabState['contexts'] {
 }
 
 function toMutable(contexts: TabState['contexts']): Settings['tabs'] {
-  return Object.fromEntries(
-    Object.entries(contexts).map(([context, tabs]) => [context, { ...tabs, addresses: [...tabs.addresses] }]),
-  )
+  return mapValues(contexts, tabs => ({ ...tabs, addresses: [...tabs.addresses] }))
 }

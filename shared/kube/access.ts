@@ -36,6 +36,14 @@ export function renameKeys(object: object, names: Readonly<Record<string, string
   return Object.fromEntries(Object.entries(object).map(([key, item]) => [ownValue(names, key) ?? key, item]))
 }
 
+/** Returns a copy with the same keys and converted values. */
+export function mapValues<From, To>(
+  record: Readonly<Record<string, From>>,
+  convert: (value: From, key: string) => To,
+): Record<string, To> {
+  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, convert(value, key)]))
+}
+
 /** Copies a JSON value, and transforms every key and string in it. */
 export function mapStrings(value: unknown, transform: (text: string) => string): unknown {
   if (typeof value === 'string') return transform(value)
@@ -88,9 +96,7 @@ export function stringMapAt(
 ): Readonly<Record<string, string>> | null {
   const map = at(value, ...path)
   if (!isMapping(map)) return null
-  return Object.fromEntries(
-    Object.entries(map).map(([name, text]) => [name, text === null ? '' : String(text)]),
-  )
+  return mapValues(map, text => (text === null ? '' : String(text)))
 }
 
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject

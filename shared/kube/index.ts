@@ -2,6 +2,7 @@
 
 export * from './access.ts'
 export { formatAge, parseAge, parseAgo } from './age.ts'
+export { type ApiPath, parseApiPath } from './apiPath.ts'
 export { type FieldSelector, fieldText, matchesFields, parseFieldSelector } from './fieldSelector.ts'
 export { type FieldOwner, ownersAt, parseElement, readOwnedFields, readOwnership } from './fields.ts'
 export { parseJsonExact, tryParseJson, tryParseJsonExact } from './json.ts'

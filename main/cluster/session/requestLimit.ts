@@ -1,5 +1,6 @@
 import { AppError } from '#shared/errors/index.ts'
-import { parseApiPath, splitApiPath } from './apiPath.ts'
+import { parseApiPath } from '#shared/kube/index.ts'
+import { splitApiPath } from './apiPath.ts'
 import type { ApiRequest } from './types.ts'
 import { isReview } from './writeGuard.ts'
 

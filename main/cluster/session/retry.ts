@@ -1,6 +1,5 @@
-import type { Clock } from '#shared/async/index.ts'
+import { type Clock, pause } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { raceWithAbort } from './raceWithAbort.ts'
 import { isSafeToRetry } from './send.ts'
 import type { ApiRequest } from './types.ts'
 
@@ -32,14 +31,12 @@ export function getRetryDelayMs(
 }
 
 /** Resolves to false if a signal aborts before the delay has passed. */
-export function waitToRetry(
+export async function waitToRetry(
   delayMs: number,
   clock: Clock,
   signals: readonly (AbortSignal | undefined)[],
 ): Promise<boolean> {
-  const { promise, resolve } = Promise.withResolvers<boolean>()
-  const timer = clock.after(delayMs, () => resolve(true))
-  return raceWithAbort(promise, AbortSignal.any(signals.filter(signal => signal !== undefined)))
-    .catch(() => false)
-    .finally(() => timer.cancel())
+  const anySignal = AbortSignal.any(signals.filter(signal => signal !== undefined))
+  await pause(clock, delayMs, anySignal)
+  return !anySignal.aborted
 }

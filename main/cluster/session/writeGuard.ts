@@ -1,6 +1,6 @@
 import { AppError } from '#shared/errors/index.ts'
-import { ownValue } from '#shared/kube/index.ts'
-import { type ApiPath, hasLegacyVerb, isConnectPath, parseApiPath, splitApiPath } from './apiPath.ts'
+import { type ApiPath, ownValue, parseApiPath } from '#shared/kube/index.ts'
+import { hasLegacyVerb, isConnectPath, splitApiPath } from './apiPath.ts'
 import { tryUseConsent } from './consent.ts'
 import { isPrometheusRead, readOnlyProxyError } from './serviceProxy.ts'
 import type { ApiRequest, ChannelRequest } from './types.ts'
@@ -81,7 +81,7 @@ export function isReview(path: string): boolean {
 
 export function supportsDryRun(
   method: Method,
-  { group, resource, subresource }: Omit<ApiPath, 'name'>,
+  { group, resource, subresource }: Omit<ApiPath, 'namespace' | 'name'>,
 ): boolean {
   if (subresource === '') return true
   const key = `${group}/${resource}/${subresource}`
@@ -217,7 +217,11 @@ function validateDryRun(request: ApiRequest, apiPath: ApiPath): string | null {
 
 const jsonType = 'application/json'
 
-export function explainNoDryRun({ group, resource, subresource }: Omit<ApiPath, 'name'>): string {
+export function explainNoDryRun({
+  group,
+  resource,
+  subresource,
+}: Omit<ApiPath, 'namespace' | 'name'>): string {
   if (group === '' && resource === 'serviceaccounts' && subresource === 'token')
     return 'The API server issues a real token even in a dry run.'
   return `The API server may ignore dryRun for ${resource}/${subresource}.`

@@ -1,4 +1,4 @@
-import { isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, mapValues } from '#shared/kube/index.ts'
 import type { BuiltRequest } from './request.ts'
 
 export type Mask = (object: KubeObject) => KubeObject
@@ -22,14 +22,11 @@ export function maskSecretsDeep(value: unknown, mask: Mask, inSecretResponse: bo
   const object = needsMask
     ? (mask(value as unknown as KubeObject) as unknown as Record<string, unknown>)
     : value
-  return Object.fromEntries(
-    Object.entries(object).map(([key, item]) => [
-      key,
-      // These two fields are already masked. Others may contain nested objects.
-      needsMask && (key === 'data' || key === 'stringData')
-        ? item
-        : maskSecretsDeep(item, mask, inSecretResponse, depth + 1),
-    ]),
+  return mapValues(object, (item, key) =>
+    // These two fields are already masked. Others may contain nested objects.
+    needsMask && (key === 'data' || key === 'stringData')
+      ? item
+      : maskSecretsDeep(item, mask, inSecretResponse, depth + 1),
   )
 }
 

@@ -12,11 +12,12 @@ import {
   isScalar,
   type KubeObject,
   listOf,
+  mapValues,
   objectOf,
   parseApiVersion,
   quantityToNumber,
 } from '#shared/kube/index.ts'
-import { mapFields, maskSecrets } from './mask.ts'
+import { maskSecrets } from './mask.ts'
 
 /** Lists whose order changes their meaning. */
 const orderedLists = ['args', 'command']
@@ -53,7 +54,7 @@ export function detectDrift(manifest: KubeObject, live: KubeObject, revealSecret
 function restoreFalse(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(restoreFalse)
   if (!isMapping(value)) return value === omittedFalse ? false : value
-  return mapFields(value, restoreFalse)
+  return mapValues(value, restoreFalse)
 }
 
 /** Drops fields that a client cannot set, and merges a Secret's `stringData` into `data`. */

@@ -1,11 +1,10 @@
 import { createHmac } from 'node:crypto'
-import { at, type Fields, fieldsOf, isMapping, textAt } from '#shared/kube/index.ts'
-import { mapFields } from './mask.ts'
+import { at, type Fields, fieldsOf, isMapping, mapValues, textAt } from '#shared/kube/index.ts'
 
 /** The chart and the user-supplied values. Each value is replaced with a fingerprint that is keyed by `key`. */
 export function getReleaseEffect(release: Fields, key: Uint8Array): Fields {
   const mask = (value: unknown, path: string): unknown => {
-    if (isMapping(value)) return mapFields(value, (field, name) => mask(field, `${path}.${name}`))
+    if (isMapping(value)) return mapValues(value, (field, name) => mask(field, `${path}.${name}`))
     const hash = createHmac('sha256', key).update(JSON.stringify([path, value]))
     return `(hidden, fingerprint ${hash.digest('hex').slice(0, 12)})`
   }

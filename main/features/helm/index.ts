@@ -46,7 +46,7 @@ export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTi
     youngGenerationMb: 12,
     timeoutMs: 30_000,
   })
-  const runInWorker = ((signal, name, ...args) => worker.run(() => ({ name, args }), { signal })) as RunJob
+  const runInWorker = ((signal, name, ...args) => worker.run(() => [name, args], { signal })) as RunJob
   const viewOptions = (context: string, notify: () => void): HelmViewOptions => ({
     api: contexts.get(context),
     watches,

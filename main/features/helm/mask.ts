@@ -1,5 +1,5 @@
 /** Hides Helm values and Secret data. Keys stay visible, and a diff still shows which of them changed. */
-import { at, type Fields, isEqual, isMapping, listOf, textAt } from '#shared/kube/index.ts'
+import { at, isEqual, isMapping, listOf, mapValues, textAt } from '#shared/kube/index.ts'
 
 export const hiddenText = '(hidden)'
 const hiddenChangedText = '(hidden, changed)'
@@ -9,16 +9,12 @@ const dataFieldPattern = /^(string)?data$/i
 
 export type Mask = (value: unknown, previous?: unknown) => unknown
 
-export function mapFields(fields: Fields, map: (value: unknown, key: string) => unknown): Fields {
-  return Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, map(value, key)]))
-}
-
 /**
  * Hides every scalar and list.
  * @param previous the other side of a diff. Values that differ from it are marked as changed.
  */
 export function maskValues(value: unknown, previous?: unknown): unknown {
-  if (isMapping(value)) return mapFields(value, (field, key) => maskValues(field, at(previous, key)))
+  if (isMapping(value)) return mapValues(value, (field, key) => maskValues(field, at(previous, key)))
   return previous === undefined || isEqual(value, previous) ? hiddenText : hiddenChangedText
 }
 
@@ -28,7 +24,7 @@ export function maskSecrets(value: unknown, previous?: unknown): unknown {
   if (!isMapping(value)) return value
   // The items of a typed list can omit their kind.
   if (value.kind === 'SecretList') return { ...value, items: maskValues(value.items, at(previous, 'items')) }
-  return mapFields(value, (field, key) => {
+  return mapValues(value, (field, key) => {
     const isSecret = key === lastAppliedKey || (value.kind === 'Secret' && dataFieldPattern.test(key))
     return (isSecret ? maskValues : maskSecrets)(field, at(previous, key))
   })

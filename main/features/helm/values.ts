@@ -1,6 +1,6 @@
 /** Decides which release values are safe to show unmasked. */
-import { at, isMapping, listOf, textAt } from '#shared/kube/index.ts'
-import { type Mask, mapFields, maskValues } from './mask.ts'
+import { at, isMapping, listOf, mapValues, textAt } from '#shared/kube/index.ts'
+import { type Mask, maskValues } from './mask.ts'
 
 const secretSubstringPattern =
   /secret|passw|passphrase|passcode|token|credential|(api|access|private)key|licen[cs]e/i
@@ -26,7 +26,7 @@ export function createValueMask(secretValues: readonly string[]): Mask {
   const mask: Mask = (value, previous) => {
     if (isMapping(value)) {
       const hasSecretName = ['name', 'key', 'kind'].some(field => isSecretName(textAt(value, field)))
-      return mapFields(value, (child, key) =>
+      return mapValues(value, (child, key) =>
         (hasSecretName || isSecretName(key) ? maskValues : mask)(child, at(previous, key)),
       )
     }

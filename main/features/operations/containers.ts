@@ -1,7 +1,7 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { kindInfo, nestPodTemplate, podSpecOf } from '#shared/kinds/index.ts'
-import { listAt, ownValue, quantityToNumber, textAt } from '#shared/kube/index.ts'
+import { listAt, mapValues, ownValue, quantityToNumber, textAt } from '#shared/kube/index.ts'
 import {
   consequenceIfAny,
   createConsequence,
@@ -144,9 +144,7 @@ function buildResourcesPatch(requests?: Quantities, limits?: Quantities) {
 
 /** An empty string becomes null, which removes the key in a patch. */
 function emptyToNull(quantities: Quantities): Readonly<Record<string, string | null>> {
-  return Object.fromEntries(
-    Object.entries(quantities).map(([name, text]) => [name, text === '' ? null : text]),
-  )
+  return mapValues(quantities, text => (text === '' ? null : text))
 }
 
 function validateQuantities(container: string, requests: Quantities = {}, limits: Quantities = {}): void {

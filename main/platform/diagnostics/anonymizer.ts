@@ -1,6 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { homedir, hostname, userInfo } from 'node:os'
-import { parseApiPath } from './operation.ts'
+import { parseApiPath } from '#shared/kube/index.ts'
 
 export type NameKind = 'context' | 'cluster' | 'server' | 'user' | 'namespace' | 'file' | 'machine' | 'group'
 
@@ -86,7 +86,7 @@ export class Anonymizer {
     const path = queryIndex < 0 ? url : url.slice(0, queryIndex)
     const query =
       queryIndex < 0 ? '' : url.slice(queryIndex).replace(/((?:field|label)Selector=)[^&]+/g, '$1[hidden]')
-    const parts = parseApiPath(path)
+    const parts = parseApiPath(path.split('/').filter(Boolean))
     if (parts === null) return `${path}${query}`
     const names = new Set([parts.namespace, parts.name].filter(name => name !== ''))
     const segments = path

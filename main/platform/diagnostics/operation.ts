@@ -1,3 +1,4 @@
+import { parseApiPath } from '#shared/kube/index.ts'
 import { redactText } from './redact.ts'
 
 export interface RequestTarget {
@@ -5,28 +6,6 @@ export interface RequestTarget {
   /** Absolute path, each segment encoded once. */
   readonly path: string
   readonly query: Readonly<Record<string, string | number | boolean | undefined>>
-}
-
-export interface ApiPath {
-  readonly group: string
-  readonly resource: string
-  readonly namespace: string
-  readonly name: string
-  readonly subresource: string
-}
-
-/** Null for paths outside `/api` and `/apis`, and for discovery. */
-export function parseApiPath(path: string): ApiPath | null {
-  const [root, ...rest] = path.split('/').filter(segment => segment !== '')
-  if (root !== 'api' && root !== 'apis') return null
-  const group = root === 'apis' ? (rest.shift() ?? '') : ''
-  rest.shift() // Skip the version.
-  // `/namespaces/x` and its status and finalize subresources refer to the Namespace object itself.
-  const isNamespaced =
-    rest[0] === 'namespaces' && rest.length >= 3 && rest[2] !== 'status' && rest[2] !== 'finalize'
-  const namespace = isNamespaced ? (rest[1] ?? '') : ''
-  const [resource = '', name = '', subresource = ''] = isNamespaced ? rest.slice(2) : rest
-  return resource === '' ? null : { group, resource, namespace, name, subresource }
 }
 
 const writeVerbs: ReadonlyMap<string, string> = new Map([
@@ -38,9 +17,10 @@ const writeVerbs: ReadonlyMap<string, string> = new Map([
 
 /** A label for grouping requests, such as `list pods`. Non-resource requests use the method and path. */
 export function describeOperation({ method, path, query }: RequestTarget): string {
-  const parts = parseApiPath(path)
+  const parts = parseApiPath(path.split('/').filter(Boolean))
   if (parts === null) return `${method} ${path.startsWith('/openapi') ? '/openapi' : path}`
-  const { group, resource, name, subresource } = parts
+  const { group, resource, name } = parts
+  const [subresource = ''] = parts.subresource.split('/')
   const readVerb = query.watch !== undefined ? 'watch' : name === '' ? 'list' : 'get'
   const qualifiedResource = `${resource}${group === '' ? '' : `.${group}`}${subresource === '' ? '' : `/${subresource}`}`
   return `${writeVerbs.get(method) ?? readVerb} ${qualifiedResource}`

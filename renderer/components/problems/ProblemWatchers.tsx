@@ -6,7 +6,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 
 const useReportStore = create<ReadonlyMap<ContextId, ClusterProblems | null>>()(() => new Map())
 /** The contexts that have an Overview page open. A context is listed once per open page. */
-const useForegroundStore = create<{ readonly contexts: readonly ContextId[] }>()(() => ({ contexts: [] }))
+const useForegroundStore = create<readonly ContextId[]>()(() => [])
 
 /** Background checks start this long after connecting, so that the first view loads first. */
 const backgroundDelayMs = 2000
@@ -28,17 +28,15 @@ export function useProblems(context: ContextId): ClusterProblems | null {
 export function useForegroundProblems(context: ContextId, isEnabled: boolean): void {
   useEffect(() => {
     if (!isEnabled) return
-    useForegroundStore.setState(({ contexts }) => ({ contexts: [...contexts, context] }))
+    useForegroundStore.setState(contexts => [...contexts, context], true)
     return () =>
-      useForegroundStore.setState(({ contexts }) => ({
-        contexts: contexts.toSpliced(contexts.indexOf(context), 1),
-      }))
+      useForegroundStore.setState(contexts => contexts.toSpliced(contexts.indexOf(context), 1), true)
   }, [context, isEnabled])
 }
 
 /** Owns one subscription per open context, shared by Overview and the badges. Renders nothing. */
 export function ProblemWatchers(): ReactNode {
-  const foreground = useForegroundStore(state => state.contexts)
+  const foreground = useForegroundStore()
   return useSessions()?.map(({ context, phase }) => (
     <ViewActiveContext key={context} value={foreground.includes(context)}>
       {phase !== 'closed' && (

@@ -1,5 +1,6 @@
 import { create } from 'zustand'
 import type { SyncStatus } from '#renderer/components/table/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
 
 /** The statistics that an open list publishes to the app shell. */
 export interface ListStats {
@@ -10,7 +11,7 @@ export interface ListStats {
   readonly syncStatus: SyncStatus
 }
 
-const store = create<{ readonly lists: Readonly<Record<string, ListStats>> }>()(() => ({ lists: {} }))
+const store = create<Readonly<Record<string, ListStats | null>>>()(() => ({}))
 
 /** Identifies a list by context and unversioned kind. */
 export function listKey(context: string, kind: string): string {
@@ -18,13 +19,10 @@ export function listKey(context: string, kind: string): string {
 }
 
 export function publishListStats(key: string, value: ListStats | null): void {
-  store.setState(({ lists }) => {
-    const { [key]: _, ...others } = lists
-    return { lists: value === null ? others : { ...others, [key]: value } }
-  })
+  store.setState({ [key]: value })
 }
 
 /** Returns a list's statistics, or null if the list is not open. */
 export function useListStats(key: string): ListStats | null {
-  return store(state => (Object.hasOwn(state.lists, key) ? (state.lists[key] ?? null) : null))
+  return store(lists => ownValue(lists, key) ?? null)
 }

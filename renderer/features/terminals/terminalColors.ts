@@ -1,5 +1,6 @@
 import type { ITheme } from '@xterm/xterm'
 import { resolveColor } from '#renderer/components/charts/colors.ts'
+import { mapValues } from '#shared/kube/index.ts'
 
 /** Maps xterm.js theme keys to CSS tokens. */
 const tokens = {
@@ -33,9 +34,7 @@ const tokens = {
 
 /** Resolves the current theme's colors within a container. */
 export function getTerminalTheme(container: HTMLElement): ITheme {
-  return Object.fromEntries(
-    Object.entries(tokens).map(([name, token]) => [name, resolveColor(container, `--${token}`)]),
-  )
+  return mapValues(tokens, token => resolveColor(container, `--${token}`))
 }
 
 export function resolveHexColor(container: HTMLElement, token: string): string {

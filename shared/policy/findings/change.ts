@@ -6,6 +6,7 @@ import {
   guessResourceName,
   isMapping,
   type KubeObject,
+  mapValues,
   parseApiVersion,
   parsePointer,
 } from '#shared/kube/index.ts'
@@ -81,9 +82,7 @@ function toExcerpt(value: unknown, paths: readonly (readonly string[])[]): unkno
     )
   }
   if (!isMapping(value)) return value
-  return Object.fromEntries(
-    Object.entries(value).map(([name, field]) => [name, toExcerpt(field, childPaths(paths, name))]),
-  )
+  return mapValues(value, (field, name) => toExcerpt(field, childPaths(paths, name)))
 }
 
 function childPaths(paths: readonly (readonly string[])[], segment: string): readonly (readonly string[])[] {

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import { connect, type DetailedPeerCertificate } from 'node:tls'
-import { getSignatureOptions } from '#main/cluster/session/index.ts'
+import { getSignatureOptions, raceWithAbort } from '#main/cluster/session/index.ts'
 import { AppError, appError, errorMessage } from '#shared/errors/index.ts'
 
 const handshakeTimeoutMs = 10_000
@@ -14,13 +14,12 @@ const maxChainLength = 10
  * Sends no application data, and destroys the stream afterward.
  * @throws AppError if the handshake fails
  */
-export function fetchCertificateChain(
+export async function fetchCertificateChain(
   stream: Duplex,
   serverName: string,
   signal: AbortSignal,
 ): Promise<readonly X509Certificate[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly X509Certificate[]>()
-  const fail = (error: unknown): void => reject(toHandshakeError(error))
   // Skip verification so that untrusted certificates can be inspected. No application data is sent.
   const socket = connect({
     ...getSignatureOptions(),
@@ -28,33 +27,24 @@ export function fetchCertificateChain(
     servername: serverName,
     rejectUnauthorized: false,
   })
-  const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(handshakeTimeoutMs)])
-  const abort = (): void => fail(combinedSignal.reason)
-  combinedSignal.addEventListener('abort', abort, { once: true })
-  if (combinedSignal.aborted) abort()
   socket.once('secureConnect', () => resolve(buildChain(socket.getPeerCertificate(true))))
-  socket.on('error', fail)
-  socket.on('close', () => fail(new Error('the connection was closed')))
-  stream.on('error', fail)
+  socket.on('error', reject)
+  socket.on('close', () => reject(new Error('the connection was closed')))
+  stream.on('error', reject)
   const destroy = (): void => {
     socket.destroy()
     stream.destroy()
   }
-  return promise.then(
-    chain => {
-      combinedSignal.removeEventListener('abort', abort)
-      // Close gracefully. Otherwise the server would see an incomplete handshake and log an error.
-      const timer = setTimeout(destroy, closeTimeoutMs)
-      stream.once('close', () => clearTimeout(timer))
-      socket.end(destroy)
-      return chain
-    },
-    (error: unknown) => {
-      combinedSignal.removeEventListener('abort', abort)
-      destroy()
-      throw error
-    },
-  )
+  const combinedSignal = AbortSignal.any([signal, AbortSignal.timeout(handshakeTimeoutMs)])
+  const chain = await raceWithAbort(promise, combinedSignal).catch((error: unknown) => {
+    destroy()
+    throw toHandshakeError(error)
+  })
+  // Close gracefully. Otherwise the server would see an incomplete handshake and log an error.
+  const timer = setTimeout(destroy, closeTimeoutMs)
+  stream.once('close', () => clearTimeout(timer))
+  socket.end(destroy)
+  return chain
 }
 
 function buildChain(leaf: DetailedPeerCertificate): readonly X509Certificate[] {

@@ -1,7 +1,7 @@
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
 import type { WebhookCallReport } from '#shared/ipc/index.ts'
-import { formatPath, isMapping, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
+import { formatPath, isMapping, type JsonObject, type KubeObject, mapValues } from '#shared/kube/index.ts'
 import { type DryRunResponse, isTimeout } from './dryRun.ts'
 import { withObservedRules } from './observedRules.ts'
 import { applyAllowedResult, applyDeniedResult, applyTimeout, markObserved } from './observedSteps.ts'
@@ -119,10 +119,8 @@ function withPlaceholderSuffix(value: unknown, prefixes: ReadonlySet<string>): u
     return prefixes.has(prefix) && /[a-z0-9]{5}$/.test(value) ? `${prefix}${suffixPlaceholder}` : value
   }
   if (Array.isArray(value)) return value.map(item => withPlaceholderSuffix(item, prefixes))
-  if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [name, withPlaceholderSuffix(item, prefixes)]),
-  )
+  if (!isMapping(value)) return value
+  return mapValues(value, item => withPlaceholderSuffix(item, prefixes))
 }
 
 function formatFields(fields: readonly string[]): string {

@@ -1,5 +1,5 @@
 import { createHmac, randomBytes } from 'node:crypto'
-import { isMapping, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, mapValues, type ObjectRef } from '#shared/kube/index.ts'
 
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 
@@ -31,9 +31,7 @@ function maskValues(
   values: Readonly<Record<string, unknown>>,
   encoding: BufferEncoding,
 ): Record<string, string> {
-  const mask = (value: unknown): string =>
-    formatMask(Buffer.from(typeof value === 'string' ? value : '', encoding))
-  return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, mask(value)]))
+  return mapValues(values, value => formatMask(Buffer.from(typeof value === 'string' ? value : '', encoding)))
 }
 
 function formatMask(bytes: Buffer): string {

@@ -36,7 +36,7 @@ export class CrdCheck {
     idleMs: null,
   })
   readonly #run = ((name, ...args) =>
-    this.#worker.run(() => ({ name, args }), { signal: this.#check.signal })) as RunJob
+    this.#worker.run(() => [name, args], { signal: this.#check.signal })) as RunJob
   readonly #removals: Removals[] = []
   /** The changed CRDs that have objects. */
   readonly #possibleOwners: Removals[] = []

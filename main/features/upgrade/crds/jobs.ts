@@ -51,10 +51,7 @@ export const jobs = {
 
 type Jobs = typeof jobs
 
-export interface Job {
-  readonly name: keyof Jobs
-  readonly args: readonly unknown[]
-}
+export type Job = readonly [name: keyof Jobs, args: readonly unknown[]]
 
 export type RunJob = <Name extends keyof Jobs>(
   name: Name,
