@@ -1,5 +1,4 @@
 import { type Command, Option } from 'commander'
-import { waitForSettled } from '#main/cluster/live/index.ts'
 import { isEngineFinding } from '#shared/admission/findings/texts/engines.ts'
 import {
   type Finding,
@@ -11,12 +10,13 @@ import {
 } from '#shared/admission/findings/types.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { formatFindingsJson, getFindingsGaps, toFindingsCheckReport } from '#shared/policy/findings/export.ts'
-import { areFindingsSettled, type ExtraFindings, mergeFindings } from '#shared/policy/findings/view.ts'
+import { mergeFindings } from '#shared/policy/findings/view.ts'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
 import { indexSnapshot } from './ci/positions.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
 import { optionalChecks } from './optionalFindings.ts'
+import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
@@ -67,9 +67,12 @@ function reachesSeverity(findings: readonly Finding[], failOn: FindingSeverity |
 }
 
 async function loadFindings(source: OpenedSource, options: FindingsOptions): Promise<FindingsView> {
-  const view = mergeFindings(
-    ...(await Promise.all([waitForFindings(source, options), waitForCrdScan(source)])),
-  )
+  const { readSecrets, handshake } = options
+  const [admission, crdScan] = await Promise.all([
+    readStream(source, 'admission.findings', { readSecrets, probeServers: handshake }),
+    readStream(source, 'apis.scan', { withCounts: false }),
+  ])
+  const view = mergeFindings(admission, crdScan)
   const included = await Promise.all([...new Set(options.include)].map(name => optionalChecks[name](source)))
   const rank = ({ severity }: Finding): number => severities.indexOf(severity)
   return {
@@ -77,29 +80,6 @@ async function loadFindings(source: OpenedSource, options: FindingsOptions): Pro
     findings: [view, ...included].flatMap(({ findings }) => findings).sort((a, b) => rank(a) - rank(b)),
     sources: [view, ...included].flatMap(({ sources }) => sources),
   }
-}
-
-/**
- * Waits until the admission configuration has loaded and all sample requests have been evaluated.
- */
-function waitForFindings(
-  { engine, entry, signal }: OpenedSource,
-  { readSecrets, handshake }: FindingsOptions,
-): Promise<FindingsView> {
-  const params = { context: entry.id, readSecrets, probeServers: handshake }
-  return waitForSettled(
-    notify => engine.handlers['admission.findings'](params, notify),
-    areFindingsSettled,
-    signal,
-  )
-}
-
-function waitForCrdScan({ engine, entry, signal }: OpenedSource): Promise<ExtraFindings> {
-  return waitForSettled(
-    notify => engine.handlers['apis.scan']({ context: entry.id, withCounts: false }, notify),
-    scan => scan.pendingCount === 0,
-    signal,
-  )
 }
 
 function formatFindingsText(view: FindingsView): string {

@@ -1,5 +1,4 @@
 import type { Command } from 'commander'
-import { waitForSettled } from '#main/cluster/live/index.ts'
 import { withLegacyKeys } from '#main/platform/diagnostics/releasedJson.ts'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
 import { getSourceWarnings, kindNames } from '#shared/kube/index.ts'
@@ -9,6 +8,7 @@ import { describeDecision, type ReachabilityResult } from '#shared/network/reach
 import { refId } from '#shared/network/refs.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
+import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { oneLine } from './terminal.ts'
 
@@ -40,10 +40,8 @@ export function addNetwork(program: Command): void {
 }
 
 /** Returns the exit code: 0 for success, 1 if denied, 2 for invalid input, 3 if unknown or incomplete. */
-async function printNetwork(
-  { engine, entry, api, signal }: OpenedSource,
-  options: NetworkOptions,
-): Promise<0 | 1 | 2 | 3> {
+async function printNetwork(source: OpenedSource, options: NetworkOptions): Promise<0 | 1 | 2 | 3> {
+  const { api, signal } = source
   const { port = '' } = options
   const [from = '', to = ''] = [options.from, options.to].map(peer => expandKind(peer ?? '', api))
   const namespace = options.allNamespaces ? '' : (options.namespace ?? '')
@@ -53,11 +51,7 @@ async function printNetwork(
     list: { from, to, port, namespace },
     ...(from && to ? { check: { from, to, port } } : {}),
   }
-  const { sources, result } = await waitForSettled(
-    notify => engine.handlers['network.view']({ context: entry.id, query }, notify),
-    state => state.result !== null,
-    signal,
-  )
+  const { sources, result } = await readStream(source, 'network.view', { query })
   const gaps = getSourceWarnings(sources)
   const incomplete = [...gaps, ...(result?.incomplete ?? ['Timed out before the connections were computed.'])]
   const { list = [], problems = [], workloads = [] }: Partial<NetworkResult> = result ?? {}

@@ -1,12 +1,12 @@
 /** The access and network checks, as findings. `gatehouse findings` runs them only with `--include`. */
 
-import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { OptionalFindingId } from '#shared/admission/findings/ids.ts'
 import { optionalCheckTexts } from '#shared/admission/findings/texts/optional.ts'
 import type { Finding } from '#shared/admission/findings/types.ts'
 import { parseApiVersion, type SourceLoadState } from '#shared/kube/index.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import { rbacLabel } from '#shared/rbac/subjects.ts'
+import { readStream } from './readStream.ts'
 import type { OpenedSource } from './session.ts'
 
 export interface OptionalFindings {
@@ -45,12 +45,7 @@ function createUnreadableState(kind: string, message: string): SourceLoadState {
 }
 
 async function loadNetworkFindings(source: OpenedSource): Promise<OptionalFindings> {
-  const { engine, entry, signal } = source
-  const { sources, result } = await waitForSettled(
-    notify => engine.handlers['network.view']({ context: entry.id, query: {} }, notify),
-    state => state.result !== null,
-    signal,
-  )
+  const { sources, result } = await readStream(source, 'network.view', { query: {} })
   const findingIds = {
     selectsNothing: 'network-selects-nothing',
     blocksDns: 'network-blocks-dns',
@@ -68,13 +63,8 @@ async function loadNetworkFindings(source: OpenedSource): Promise<OptionalFindin
 }
 
 async function loadAccessFindings(source: OpenedSource): Promise<OptionalFindings> {
-  const { engine, entry, signal } = source
   const query = { type: 'risks', verb: '', resource: '', name: '', namespace: '', subject: '' } as const
-  const { sources, malformed, result } = await waitForSettled(
-    notify => engine.handlers['access.view']({ context: entry.id, query }, notify),
-    state => state.result !== null,
-    signal,
-  )
+  const { sources, malformed, result } = await readStream(source, 'access.view', { query })
   if (typeof result === 'string' || result?.type !== 'risks') {
     const message = typeof result === 'string' ? result : 'Timed out checking roles and bindings.'
     return { findings: [], sources: [...sources, createUnreadableState('Role', message)] }

@@ -1,5 +1,4 @@
 import type { Command } from 'commander'
-import { waitForSettled } from '#main/cluster/live/index.ts'
 import { ObservedCalls } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { systemClock } from '#shared/async/index.ts'
@@ -9,6 +8,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { objectReference } from './objectReference.ts'
+import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
@@ -30,24 +30,15 @@ export function addProblems(program: Command): void {
     })
 }
 
-export function readProblems({ engine, entry, signal }: OpenedSource): Promise<ClusterProblems> {
-  return waitForSettled(
-    notify =>
-      engine.handlers['graph.problems']({ context: entry.id, isBackground: false, listAll: true }, notify),
-    ({ complete }) => complete,
-    signal,
-  )
+export function readProblems(source: OpenedSource): Promise<ClusterProblems> {
+  return readStream(source, 'graph.problems', { isBackground: false, listAll: true })
 }
 
 async function readAfterWebhookTests(source: OpenedSource): Promise<ClusterProblems> {
   const { engine, entry, signal } = source
   const context = entry.id
   if (entry.origin === 'snapshot') throw new UsageError('--test-webhooks needs a cluster, not a snapshot.')
-  const { webhooks } = await waitForSettled(
-    notify => engine.handlers['admission.webhooks']({ context }, notify),
-    ({ sources }) => sources.every(({ state }) => state !== 'loading'),
-    signal,
-  )
+  const { webhooks } = await readStream(source, 'admission.webhooks', {})
   // Keeps the test results until the problems have been read.
   const { release } = ObservedCalls.acquire(source.api, systemClock, () => undefined)
   try {

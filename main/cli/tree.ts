@@ -1,6 +1,5 @@
 import type { Command } from 'commander'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { MapGroup, MapNode, ResourceMap } from '#shared/ipc/index.ts'
 import { healthLabel } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -9,6 +8,7 @@ import { addSourceCommand, outputOption } from './flags.ts'
 import { findKind, requireKind } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
 import { objectReference } from './objectReference.ts'
+import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { parseSelections } from './target.ts'
 import { oneLine } from './terminal.ts'
@@ -41,7 +41,7 @@ async function printTree(
   name: string,
   options: TreeOptions,
 ): Promise<0 | 1 | 3> {
-  const { engine, entry, api, signal } = source
+  const { api } = source
   const { group, version, resource, kind, namespaced } = requireKind(source, kindName, findKind)
   const namespace = namespaced ? defaultNamespace(source, options.namespace ?? '') : ''
   const ref = { resource: { group, version, resource }, namespace, name }
@@ -54,11 +54,7 @@ async function printTree(
     problemsOnly: false,
     group: '',
   }
-  const map = await waitForSettled(
-    notify => engine.handlers['graph.map']({ context: entry.id, scope, options: mapOptions }, notify),
-    ({ complete }) => complete,
-    signal,
-  )
+  const map = await readStream(source, 'graph.map', { scope, options: mapOptions })
   const [tree] = map.groups
   const focusNode = tree?.nodes.find(node => node.isFocused)
   const gaps = collectGaps(map)

@@ -1,5 +1,4 @@
 import type { Command } from 'commander'
-import { waitForSettled } from '#main/cluster/live/index.ts'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 import type { AccessQuery, AllowedSubject } from '#shared/ipc/index.ts'
 import { getSourceWarnings, type ResourceInfo } from '#shared/kube/index.ts'
@@ -9,6 +8,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { findKind } from './kinds.ts'
+import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { oneLine } from './terminal.ts'
 
@@ -95,16 +95,11 @@ const nodeNote =
 
 /** Returns the exit code. */
 async function printWhoCan(
-  { engine, entry, signal }: OpenedSource,
+  source: OpenedSource,
   query: AccessQuery,
   options: WhoCanOptions,
 ): Promise<0 | 2 | 3> {
-  const { sources, malformed, result } = await waitForSettled(
-    notify => engine.handlers['access.view']({ context: entry.id, query }, notify),
-    ({ result }) =>
-      result !== null && (typeof result === 'string' || result.type !== 'whoCan' || !result.isReviewing),
-    signal,
-  )
+  const { sources, malformed, result } = await readStream(source, 'access.view', { query })
   if (typeof result === 'string' || result?.type !== 'whoCan') {
     console.error(
       `error: ${typeof result === 'string' ? result : 'Timed out before the roles and bindings were loaded.'}`,

@@ -1,5 +1,5 @@
 import { CelError } from '#shared/cel/index.ts'
-import { rulesCostBudget } from '#shared/cel/kubernetes/index.ts'
+import { outOfBudgetMessage, rulesCostBudget } from '#shared/cel/kubernetes/index.ts'
 import { byteLength, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
 import { Correlation, indexByKey, keyOf } from './correlation.ts'
@@ -50,8 +50,6 @@ interface ValueNode {
   readonly depth: number
 }
 
-const outOfBudgetMessage =
-  'validation failed due to running out of cost budget, no further validation rules will be run'
 /** Since this version, messages show a scalar's value instead of its type (kubernetes#132798). */
 const scalarValuesSinceMinor = 35
 /** Size limit for the result of a `messageExpression`. */

@@ -16,7 +16,7 @@ export const costBudgets = {
   mutation: 10_000_000,
 } as const
 
-const outOfBudgetMessage =
+export const outOfBudgetMessage =
   'validation failed due to running out of cost budget, no further validation rules will be run'
 
 export type Outcome =

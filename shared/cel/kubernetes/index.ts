@@ -5,7 +5,7 @@
 
 export * from './activation.ts'
 export { AuthorizationCache, toAccessReviewSpec } from './authorizationCache.ts'
-export { costBudgets, EvaluationGroup, type Outcome } from './evaluation.ts'
+export { costBudgets, EvaluationGroup, type Outcome, outOfBudgetMessage } from './evaluation.ts'
 export { escapeName, unescapeName } from './fieldNames.ts'
 export { type KnownFunction, listFunctions } from './functions.ts'
 export { type GoFields, type GoValue, NonJsonValue, toGoFields } from './goValue.ts'
