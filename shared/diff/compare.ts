@@ -1,8 +1,8 @@
-import { isMapping, type PathElement } from '#shared/kube/index.ts'
+import { isMapping } from '#shared/kube/index.ts'
 import { type DefaultRule, isDefaulted } from './defaults.ts'
 import { type MergeSchema, unknownSchema } from './mergeSchema.ts'
 import { canonicalize, isEquivalentScalar } from './normalize.ts'
-import { pairItems } from './pairing.ts'
+import { type ItemPair, pairItems } from './pairing.ts'
 import { definedKeys, sortFieldNames } from './yaml.ts'
 
 /** A node in the structural diff of two values. */
@@ -39,12 +39,7 @@ export interface DiffField {
   readonly node: DiffNode
 }
 
-export interface DiffItem {
-  /** The item's key or value in a keyed list; otherwise its new index, or its old one if removed. */
-  readonly element: PathElement
-  /** The item's index in the old and new list; null if absent from that list. */
-  readonly from: number | null
-  readonly to: number | null
+export interface DiffItem extends ItemPair {
   readonly node: DiffNode
 }
 

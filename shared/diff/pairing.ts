@@ -5,6 +5,7 @@ import { canonicalize } from './normalize.ts'
 
 /** An item's index in the old list (`from`) and the new list (`to`), or null where it is absent. */
 export interface ItemPair {
+  /** The item's key or value in a keyed list; otherwise its new index, or its old one if removed. */
   readonly element: PathElement
   readonly from: number | null
   readonly to: number | null

@@ -122,11 +122,7 @@ export interface ProcessStats {
   readonly openWatches: number
 }
 
-export interface ContextTotals {
-  readonly context: ContextId
-  readonly isOpen: boolean
-  readonly total: number
-  readonly failed: number
+export interface ContextTotals extends Pick<ContextTimings, 'context' | 'isOpen' | 'total' | 'failed'> {
   /** The number of open streams. */
   readonly streamCount: number
 }

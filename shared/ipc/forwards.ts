@@ -40,17 +40,8 @@ export interface ForwardList {
 
 /** The ports and pods available for forwarding. */
 export interface ForwardChoices {
-  readonly ports: readonly {
-    /** The port number or name to request. */
-    readonly requested: string
-    readonly remote: number
-    readonly name: string
-    readonly protocol: string
-    readonly container: string
-    readonly scheme: 'http' | 'https' | ''
-    /** A free local port, preferring the remote port number. */
-    readonly local: number
-  }[]
+  /** `local` is a free local port, preferring the remote port number. */
+  readonly ports: readonly (ForwardedPort & Readonly<Record<'name' | 'protocol' | 'container', string>>)[]
   /** Candidate pods in order of preference. */
   readonly pods: readonly { readonly name: string; readonly isReady: boolean }[]
 }

@@ -1,6 +1,6 @@
 import type { DiffRow } from '#shared/diff/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Failure, Health } from '#shared/kinds/index.ts'
+import type { Failure, Health, LinkedObject } from '#shared/kinds/index.ts'
 import { maxNameLengths, type ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, noParams, objectRef, z } from './schemas.ts'
@@ -74,12 +74,7 @@ export type HelmDrift =
   | { readonly state: 'drifted'; readonly rows: readonly DiffRow[] }
   | { readonly state: 'unknown'; readonly reason: string }
 
-export interface HelmResource {
-  readonly kind: string
-  readonly namespace: string
-  readonly name: string
-  /** Null if the API server does not serve the kind. */
-  readonly ref: ObjectRef | null
+export interface HelmResource extends LinkedObject {
   /** Null unless the live object was read. */
   readonly health: Health | null
   readonly drift: HelmDrift

@@ -147,17 +147,6 @@ export async function isAllowed(
   return fieldsOf(fieldsOf(await response.json()).status).allowed === true
 }
 
-/** Gets the JSON at any API path, without validating it. @throws AppError */
-export async function getJson(
-  { session }: ApiClient,
-  path: string,
-  purpose: string,
-  signal?: AbortSignal,
-): Promise<unknown> {
-  const request = { method: 'GET', path, accept: 'application/json', purpose } as const
-  return (await session.request({ ...request, ...(signal && { signal }) })).json()
-}
-
 /** Collects a stream, and stops reading after the chunk that exceeds `maxBytes`. */
 export async function readUpTo(stream: AsyncIterable<Uint8Array>, maxBytes: number): Promise<Buffer> {
   const chunks: Uint8Array[] = []

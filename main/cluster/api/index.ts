@@ -3,13 +3,13 @@
  * kind, including custom resources.
  */
 export { getRequestBudget } from './budget.ts'
-export { createApi, getJson, isAllowed, listObjects, type ResourceAttributes, readUpTo } from './client.ts'
+export { createApi, isAllowed, listObjects, type ResourceAttributes, readUpTo } from './client.ts'
 export { Contexts, type ContextsDependencies, contextHandlers } from './contexts.ts'
+export { getJson } from './getJson.ts'
 export { resourceHandlers } from './handlers.ts'
 export { resourcePath } from './paths.ts'
 export { ReviewCache } from './reviewCache.ts'
 export { readCurrentUser } from './reviewRequests.ts'
-export { getJsonAtUrl } from './schemas.ts'
 export { readServerMetrics } from './serverMetrics.ts'
 export type { ApiClient, ListOptions, OpenContexts } from './types.ts'
 export { createNamespaceRecorder } from './usedNamespaces.ts'

@@ -3,6 +3,7 @@ import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { KindSchema } from '#shared/ipc/index.ts'
 import { apiVersionOf, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
+import { getJson } from './getJson.ts'
 
 type Schemas = Readonly<Record<string, unknown>>
 
@@ -15,19 +16,6 @@ const maxCachedDocuments = 6
  */
 const coreGroupPath = 'api/v1'
 const purpose = 'read the OpenAPI schemas'
-
-/** Gets the JSON at a URL from the OpenAPI index, whose query contains the document's hash. */
-export async function getJsonAtUrl(
-  session: ClusterSession,
-  url: string,
-  purpose: string,
-  signal?: AbortSignal,
-): Promise<unknown> {
-  const [path = '', search = ''] = url.split('?')
-  const query = Object.fromEntries(new URLSearchParams(search))
-  const request = { method: 'GET', path, query, accept: 'application/json', purpose } as const
-  return (await session.request({ ...request, ...(signal && { signal }) })).json()
-}
 
 /** Lazily loads a server's OpenAPI v3 documents, one per group version. */
 export class OpenApiSchemas {
@@ -42,7 +30,7 @@ export class OpenApiSchemas {
   /** @throws AppError `gone` when the server has no schema for the kind. */
   async getSchema(group: string, version: string, kind: string): Promise<KindSchema> {
     const groupPath = `${group === '' ? 'api' : `apis/${group}`}/${version}`
-    const index = fieldsOf(fieldsOf(await getJsonAtUrl(this.#session, '/openapi/v3', purpose)).paths)
+    const index = fieldsOf(fieldsOf(await getJson({ session: this.#session }, '/openapi/v3', purpose)).paths)
     const isServed = Object.hasOwn(index, groupPath)
     for (const key of isServed ? new Set([groupPath, coreGroupPath]) : []) {
       const url = stringOf(fieldsOf(index[key]).serverRelativeURL)
@@ -57,7 +45,7 @@ export class OpenApiSchemas {
   #loadDocument(url: string): Promise<Schemas> {
     const cached = this.#documents.get(url)
     if (cached !== undefined) return cached
-    const promise = getJsonAtUrl(this.#session, url, purpose).then(document =>
+    const promise = getJson({ session: this.#session }, url, purpose).then(document =>
       fieldsOf(fieldsOf(fieldsOf(document).components).schemas),
     )
     this.#documents.set(url, promise)

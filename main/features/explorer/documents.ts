@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import { type ApiClient, getJsonAtUrl } from '#main/cluster/api/index.ts'
+import { type ApiClient, getJson } from '#main/cluster/api/index.ts'
 import { mapConcurrent, Observable, type ReadonlyObservable } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { ApiCatalog, ApiOperation, ApiOperationSummary } from '#shared/ipc/index.ts'
@@ -114,7 +114,7 @@ export class ApiCatalogLoader {
   }
 
   #fetchJson(url: string): Promise<unknown> {
-    return getJsonAtUrl(this.#api.session, url, 'load the OpenAPI documents', this.#abortController.signal)
+    return getJson(this.#api, url, 'load the OpenAPI documents', this.#abortController.signal)
   }
 
   /** OpenAPI operations take precedence over those derived from discovery. */

@@ -54,14 +54,10 @@ export function toNodeUsage(
   history: MetricsHistory | undefined,
   podSource: OverviewSource,
 ): NodeUsage {
-  const { name, status, allocatable, capacity } = node
   const totals = podTotals ?? createEmptyTotals()
   const baseline = isListComplete(podSource) ? { cpu: 0, memory: 0 } : unsetCpuMemory
   return {
-    name,
-    status,
-    allocatable,
-    capacity,
+    ...node,
     podCount: totals.podCount,
     ...toComputeUsage(
       history?.latest ?? unsetCpuMemory,

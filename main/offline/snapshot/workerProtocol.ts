@@ -1,6 +1,6 @@
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { SnapshotProblem } from '#shared/ipc/index.ts'
+import type { SnapshotProblem, SnapshotStatus } from '#shared/ipc/index.ts'
 
 /** The worker serves either the built-in sample cluster or a snapshot read from files. */
 export type SnapshotWorkerData = SampleWorkerOptions | SnapshotWorkerOptions
@@ -21,12 +21,7 @@ export interface SnapshotWorkerOptions {
   readonly assumeComplete?: boolean
 }
 
-export interface SnapshotLoadProgress {
-  readonly fileCount: number
-  readonly objectCount: number
-  readonly bytes: number
-  readonly bytesTotal: number | null
-}
+export type SnapshotLoadProgress = Omit<Extract<SnapshotStatus, { phase: 'loading' }>, 'phase'>
 
 export interface SnapshotLoadReport {
   readonly problems: readonly SnapshotProblem[]

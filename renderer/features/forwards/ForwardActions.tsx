@@ -14,14 +14,8 @@ export function ForwardActions({ forward }: { readonly forward: Forward }) {
     successText: string,
   ) => {
     setIsBusy(method !== 'forwards.restart')
-    try {
-      await engine.call(method, { id })
-      announce(successText)
-    } catch (error) {
-      announceError(error)
-    } finally {
-      if (method !== 'forwards.restart') setIsBusy(false)
-    }
+    await engine.call(method, { id }).then(() => announce(successText), announceError)
+    if (method !== 'forwards.restart') setIsBusy(false)
   }
   const [verb, toggleMethod, pastVerb] = canStop(forward)
     ? (['Stop', 'forwards.stop', 'Stopped'] as const)

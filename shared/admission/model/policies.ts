@@ -83,18 +83,14 @@ interface ParamRef {
   readonly notFoundAction: string
 }
 
-export interface Binding {
-  readonly unknownField?: string | undefined
-  readonly flavor: PolicyFlavor
-  readonly name: string
-  readonly apiVersion: string
+export interface Binding
+  extends Pick<Policy, 'unknownField' | 'flavor' | 'name' | 'apiVersion' | 'managers'> {
   readonly policyName: string
   readonly paramRef: ParamRef | null
   /** Null means everything that the policy matches. */
   readonly match: MatchResources | null
   /** Validating only: `Deny`, `Warn`, `Audit`. */
   readonly validationActions: readonly string[]
-  readonly managers: readonly FieldManager[]
 }
 
 export function readPolicy(object: KubeObject): Policy {

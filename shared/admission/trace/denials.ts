@@ -40,11 +40,7 @@ export interface Denial {
   readonly spans: readonly Span[]
 }
 
-interface Match extends Span {
-  readonly attribution: Attribution
-  readonly isWarning: boolean
-  readonly spans: readonly Span[]
-}
+type Match = Span & Pick<Denial, 'attribution' | 'isWarning' | 'spans'>
 
 const maxDenials = 50
 const maxMessageLength = 8192

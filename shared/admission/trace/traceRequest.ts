@@ -3,7 +3,6 @@ import { finalPlugins, mutatingPlugins, validatingPlugins } from '#shared/apiser
 import { getPluginAssumptions } from '#shared/apiserver/plugins/unsimulatedPlugins.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { runConversion } from './conversionStep.ts'
-import type { DirectCallLookup } from './directCall.ts'
 import { finishTrace } from './engineSteps.ts'
 import { runMutatingPolicies } from './mutatingPolicies.ts'
 import { runMutatingWebhooks } from './mutatingWebhooks.ts'
@@ -11,18 +10,11 @@ import { runAuthorization, runPlugins } from './pluginSteps.ts'
 import { checkMutatedMetadata, prepareObject, pruneForStorage, warnOnJobDelete } from './prepare.ts'
 import { createReinvocationState } from './reinvocationTracker.ts'
 import { decodeObject, validateObject, warnIfDeprecated } from './schemaSteps.ts'
-import { type EngineTraceOptions, TraceRun } from './traceRun.ts'
+import { TraceRun, type TraceRunOptions } from './traceRun.ts'
 import { runValidatingPolicies } from './validatingPolicies.ts'
 import { runValidatingWebhooks } from './validatingWebhooks.ts'
 
-export interface TraceOptions {
-  /** A compilation cache to share between traces. */
-  readonly policyCache?: PolicyCache
-  /** Polled during evaluation. Returning true aborts the expression with an error. */
-  readonly isCanceled?: () => boolean
-  readonly engines?: EngineTraceOptions
-  /** Real responses of mutating webhooks, which take priority over predicted and assumed ones. */
-  readonly lookUpDirectCall?: DirectCallLookup
+export interface TraceOptions extends Partial<TraceRunOptions> {
   /** Replaces the authorization step. */
   readonly authorize?: (run: TraceRun) => void
 }

@@ -37,9 +37,12 @@ export interface EngineTraceOptions {
 export type StepDetails = Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>
 
 export interface TraceRunOptions {
-  readonly engines?: EngineTraceOptions
+  /** A compilation cache to share between traces. */
   readonly policyCache: PolicyCache
+  /** Polled during evaluation. Returning true aborts the expression with an error. */
   readonly isCanceled?: () => boolean
+  readonly engines?: EngineTraceOptions
+  /** Real responses of mutating webhooks, which take priority over predicted and assumed ones. */
   readonly lookUpDirectCall?: DirectCallLookup
 }
 

@@ -1,4 +1,4 @@
-import { accumulatorName, type Expr, operators } from './ast.ts'
+import { accumulatorName, type Comprehension, type Expr, operators } from './ast.ts'
 import type { AstBuilder, Span } from './astBuilder.ts'
 import { CelSyntaxError } from './issue.ts'
 
@@ -71,12 +71,7 @@ function has({ args: [argument], span }: MacroCall, builder: AstBuilder): Expr {
 }
 
 /** The parts of a comprehension that differ between macros. */
-interface Fold {
-  readonly initial: Expr
-  readonly condition: Expr
-  readonly step: Expr
-  readonly result: Expr
-}
+type Fold = Pick<Comprehension, 'initial' | 'condition' | 'step' | 'result'>
 
 type FoldFactory = (parts: MacroArguments, span: Span) => Fold
 

@@ -1,5 +1,5 @@
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
-import { type Finding, severities } from '#shared/admission/findings/types.ts'
+import { severities } from '#shared/admission/findings/types.ts'
 import { mapSteps, runSteps, type Steps } from '#shared/async/index.ts'
 import {
   buildCheckInput,
@@ -25,6 +25,7 @@ import { checkParameters } from './checks/parameters.ts'
 import { checkRules } from './checks/rules.ts'
 import { checkSampleRuns } from './checks/sampleRuns.ts'
 import { checkApiVersions } from './checks/versions.ts'
+import type { FindingsView } from './view.ts'
 
 const checks: readonly Check[] = [
   checkWebhookEntries,
@@ -48,13 +49,7 @@ const checks: readonly Check[] = [
 /** Beyond this limit, the least severe findings are omitted. */
 const maxFindings = 1000
 
-export interface CheckResults {
-  /** Most severe first. */
-  readonly findings: readonly Finding[]
-  /** The number of findings beyond `maxFindings`. */
-  readonly omitted: number
-  /** Describes what could not be checked. */
-  readonly notes: readonly string[]
+export interface CheckResults extends Pick<FindingsView, 'findings' | 'omitted' | 'notes'> {
   /** The notes about Kyverno and Gatekeeper objects that could not be read. */
   readonly engineGaps: readonly string[]
   readonly checkInput: CheckInput

@@ -1,9 +1,8 @@
 import { LRUCache } from 'lru-cache'
 import { readCurrentUser } from '#main/cluster/api/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
-import type { DirectCall } from '#shared/admission/trace/directCall.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
-import type { Dependency, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { Dependency, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
 import { ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import type { PlaygroundInput, PlaygroundResult, TraceQuery, TraceView } from '#shared/ipc/index.ts'
@@ -51,16 +50,11 @@ export interface TraceSessionOptions
 }
 
 /** A trace and what it was computed from. */
-export interface TraceResult {
+export interface TraceResult
+  extends Pick<JobResults['trace'], 'trace' | 'objectsJson' | 'durationMs' | 'nextCall'> {
   readonly state: 'traced'
-  readonly trace: Trace
-  /** The trace's objects as JSON. If set, `trace.objects` is empty. */
-  readonly objectsJson?: string
   readonly request: TraceRequest
   readonly info: ResourceInfo
-  readonly durationMs: number
-  /** With `webhookResponses`: the next webhook call that the trace needs. */
-  readonly nextCall?: DirectCall | undefined
 }
 
 export interface LoadedObjects {
