@@ -1,8 +1,7 @@
 import { join } from 'node:path'
 import { type Contexts, contextHandlers, resourceHandlers } from '#main/cluster/api/index.ts'
 import { type Kubeconfig, tokenUpdatesSettled } from '#main/cluster/kubeconfig/index.ts'
-import type { SignIns } from '#main/cluster/session/index.ts'
-import { namespaceHandlers, type Watches } from '#main/cluster/watch/index.ts'
+import { namespaceHandlers } from '#main/cluster/watch/index.ts'
 import { createAccessHandlers, watchAccessImpact } from '#main/features/access/index.ts'
 import {
   assertDryRunSupported,
@@ -44,10 +43,7 @@ import { createImpactHandlers } from '#main/features/writes/impact.ts'
 import { withPlanNamespaces } from '#main/features/writes/planSources.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { snapshotHandlers } from '#main/offline/snapshot/files/handlers.ts'
-import type { SnapshotRegistry } from '#main/offline/snapshot/files/snapshotRegistry.ts'
 import type { BundleContext } from '#main/platform/diagnostics/bundleContent.ts'
-import type { Log } from '#main/platform/diagnostics/log.ts'
-import type { Opa } from '#main/platform/opa/opa.ts'
 import { settingsHandlers } from '#main/platform/settings/handlers.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
@@ -59,19 +55,13 @@ import { createErrorLogger, createServices, type EngineOptions, type Services } 
 export type { EngineOptions }
 
 /** The application backend, shared by the desktop host, the browser host and the CLI. */
-export interface Engine {
+export interface Engine
+  extends Pick<Services, 'log' | 'kubeconfig' | 'contexts' | 'signIns' | 'watches' | 'snapshots' | 'opa'> {
   /** Everything but `host.*`, which the host adds. */
   readonly handlers: EngineHandlers
-  readonly log: Log
   readonly settings: ReadonlyObservable<Settings>
   readonly settingsProblem: SettingsStore['problem']
-  readonly kubeconfig: Kubeconfig
-  readonly contexts: Contexts
-  readonly signIns: SignIns
-  readonly watches: Watches
-  readonly snapshots: SnapshotRegistry
   readonly traces: TraceService
-  readonly opa: Opa
   /** All cluster writes go through this service. */
   readonly writes: Writes
   /** Whether a port forward is listening on this local port. */

@@ -116,7 +116,6 @@ export async function createServices(options: EngineOptions) {
         files.map(path => expandHome(path, home)),
         { signal },
       ),
-    isSnapshot: (context: ContextId) => snapshots.has(context),
     getSnapshotTime: (context: ContextId) => snapshots.getSnapshotTime(context),
     getContextEntry: (context: ContextId) => kubeconfig.find(context),
   }

@@ -51,7 +51,7 @@ function indicatorNeedsQuotes(text: string): boolean {
 /** Formats a scalar or an empty collection on one line. */
 export function yamlScalar(value: unknown): string {
   if (value === null || value === undefined) return 'null'
-  if (typeof value === 'string') return needsQuotes(value) ? doubleQuoted(value) : value
+  if (typeof value === 'string') return needsQuotes(value) ? toYamlSafeJson(value) : value
   if (typeof value === 'number') return formatNumber(value)
   if (Array.isArray(value)) return '[]'
   if (typeof value === 'object') return '{}'
@@ -65,11 +65,15 @@ function formatNumber(value: number): string {
 }
 
 export function yamlKey(name: string): string {
-  return needsQuotes(name) ? doubleQuoted(name) : name
+  return needsQuotes(name) ? toYamlSafeJson(name) : name
 }
 
-export function doubleQuoted(text: string): string {
-  return JSON.stringify(text).replace(
+/**
+ * Returns JSON that is also valid YAML, by escaping the characters that YAML rejects or folds. A string becomes
+ * a double-quoted scalar. Server-side apply bodies need this too, because the API server parses them as YAML.
+ */
+export function toYamlSafeJson(value: unknown): string {
+  return JSON.stringify(value).replace(
     /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )

@@ -1,15 +1,13 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ContainerRef } from '#shared/kube/index.ts'
 import { type LogLevelName, logLevels } from './choices.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, objectRef, z } from './schemas.ts'
 
 /** A container whose logs are being read. */
-export interface LogSource {
+export interface LogSource extends ContainerRef {
   /** Assigned sequentially from 0 as sources are added. */
   readonly id: number
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
   readonly kind: 'container' | 'init' | 'ephemeral'
   /**
    * `waiting`: the container has not started. `retrying`: reconnecting. `ended`: the container exited, or all

@@ -1,18 +1,15 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContainerRef, ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, noParams, z } from './schemas.ts'
 
 export type TerminalPhase = 'connecting' | 'open' | 'ended' | 'lost' | 'failed'
 
 /** A session with a container process. Owned by the main process, so it survives renderer reloads. */
-export interface Terminal {
+export interface Terminal extends ContainerRef {
   readonly id: string
   readonly context: ContextId
   readonly kind: 'shell' | 'attach' | 'debug' | 'node'
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
   /** The node of a `node` terminal; empty for others. */
   readonly node: string
   /** For example `/bin/bash`. Empty when attached to the container's main process. */

@@ -1,5 +1,5 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContainerRef, ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, noParams, z } from './schemas.ts'
 
@@ -24,12 +24,9 @@ export interface ContainerFolder {
 }
 
 /** A file transfer between the local machine and a container. */
-export interface Transfer {
+export interface Transfer extends ContainerRef {
   readonly id: string
   readonly context: ContextId
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
   readonly direction: 'fromContainer' | 'toContainer'
   /** Absolute paths. */
   readonly source: string

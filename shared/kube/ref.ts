@@ -53,3 +53,9 @@ export interface Target {
   readonly kind: string
   readonly object: KubeObject
 }
+
+export interface ContainerRef {
+  readonly namespace: string
+  readonly pod: string
+  readonly container: string
+}

@@ -1,4 +1,4 @@
-import { doubleQuoted, yamlKey, yamlLines } from '#shared/diff/index.ts'
+import { toYamlSafeJson, yamlKey, yamlLines } from '#shared/diff/index.ts'
 import { applyEdits } from './applyEdits.ts'
 import type { Addition, EditableEntry, EditCollector, ReorderedItem } from './editTypes.ts'
 
@@ -103,6 +103,6 @@ export class BlockEntryEditor {
 /** Quotes strings that end in blank lines, since a block scalar would absorb those that follow. */
 function formatAddition({ name, value }: Addition): readonly string[] {
   if (typeof value === 'string' && value.endsWith('\n\n'))
-    return [`${name === null ? '-' : `${yamlKey(name)}:`} ${doubleQuoted(value)}`]
+    return [`${name === null ? '-' : `${yamlKey(name)}:`} ${toYamlSafeJson(value)}`]
   return yamlLines(name === null ? [value] : { [name]: value }).map(line => line.text)
 }

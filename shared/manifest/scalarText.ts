@@ -1,4 +1,4 @@
-import { doubleQuoted, needsQuotes, yamlScalar } from '#shared/diff/index.ts'
+import { needsQuotes, toYamlSafeJson, yamlScalar } from '#shared/diff/index.ts'
 import { rewriteMultilineScalar } from './multilineScalar.ts'
 import { readValues } from './objects.ts'
 import { resolvePlainScalar } from './scalars.ts'
@@ -25,7 +25,7 @@ export function formatScalarReplacement(
   if (typeof value !== 'string') return formatInSameBase(source, node.value, value) ?? yamlScalar(value)
   for (const candidate of generateCandidates(node, source, value, context))
     if (candidate !== null && roundTrips(candidate, value, context)) return candidate
-  return doubleQuoted(value)
+  return toYamlSafeJson(value)
 }
 
 function* generateCandidates(
@@ -45,7 +45,7 @@ function* generateCandidates(
   )
     yield rewriteMultilineScalar(node, source, value)
   if (node.style === 'single' && !value.includes('\n')) yield `'${value.replaceAll("'", "''")}'`
-  if (node.style === 'double' || node.style === 'single') yield doubleQuoted(value)
+  if (node.style === 'double' || node.style === 'single') yield toYamlSafeJson(value)
   if (isBlock && canUseBlock && value.includes('\n')) yield reformatLiteral(source, value, context)
   if (value.includes('\n') && !context.isFlow) yield formatLiteral(value, context)
   const wasString = typeof node.value === 'string'

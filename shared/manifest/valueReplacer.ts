@@ -1,4 +1,4 @@
-import { doubleQuoted, yamlLines } from '#shared/diff/index.ts'
+import { toYamlSafeJson, yamlLines } from '#shared/diff/index.ts'
 import type { EditCollector, ValueLocation } from './editTypes.ts'
 import { formatFlowValue } from './flowFormat.ts'
 import type { TreeDocument, TreeNode } from './tree.ts'
@@ -40,7 +40,7 @@ export class ValueReplacer {
     const end = Math.max(keyLineEnd, node === null ? 0 : this.#edits.lines.lineEnd(node.to))
     const [firstLine, rest] = this.#canUseBlockScalar(value, end, column)
       ? this.#format(value, column, isListItem, anchorPrefix)
-      : [`${anchorPrefix} ${doubleQuoted(String(value))}`, '']
+      : [`${anchorPrefix} ${toYamlSafeJson(String(value))}`, '']
     if (node === null || node.from === node.to) {
       this.#edits.push(offset, offset, firstLine)
       this.#edits.push(keyLineEnd, keyLineEnd, rest)

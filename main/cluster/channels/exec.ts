@@ -1,13 +1,11 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
+import type { ContainerRef } from '#shared/kube/index.ts'
 import { type ProcessTarget, toProcessError } from './outcome.ts'
 import { protocols, type RemoteProcess, SocketProcess } from './remoteProcess.ts'
 
-export interface ExecRequest {
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
+export interface ExecRequest extends ContainerRef {
   readonly command: readonly string[]
   readonly hasInput: boolean
   readonly isTty: boolean

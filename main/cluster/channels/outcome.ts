@@ -1,13 +1,10 @@
 import { z } from 'zod'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
-import { tryParseJson } from '#shared/kube/index.ts'
+import { type ContainerRef, tryParseJson } from '#shared/kube/index.ts'
 
 /** Identifies a process in error messages. */
-export interface ProcessTarget {
+export interface ProcessTarget extends ContainerRef {
   readonly context: string
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
   /** Empty when attached to the container's main process. */
   readonly program: string
 }

@@ -3,8 +3,8 @@ import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { type Backoff, backoffDelays, type Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LogNotice, LogOptions, LogSource } from '#shared/ipc/index.ts'
+import type { ContainerRef } from '#shared/kube/index.ts'
 import {
-  type ContainerRef,
   classifyLogError,
   describeInlineError,
   gapMessage,

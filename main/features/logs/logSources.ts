@@ -1,11 +1,9 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { TimeSlicer } from '#main/cluster/watch/index.ts'
-import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { LogNotice, LogOptions, LogSource } from '#shared/ipc/index.ts'
+import type { LogNotice, LogSource } from '#shared/ipc/index.ts'
 import { compareNames } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { Follower } from './follower.ts'
+import { Follower, type FollowerOptions } from './follower.ts'
 import type { ContainerRecord, PodRecord } from './pods.ts'
 import { type TailLine, TailMerge } from './tailMerge.ts'
 
@@ -28,12 +26,9 @@ interface InitialMerge {
   readonly merged: Promise<void>
 }
 
-export interface LogSourcesOptions {
+export interface LogSourcesOptions
+  extends Pick<FollowerOptions, 'clock' | 'random' | 'slicer' | 'logOptions'> {
   readonly api: ApiClient
-  readonly clock: Clock
-  readonly random: () => number
-  readonly slicer: TimeSlicer
-  readonly logOptions: LogOptions
   readonly onLine: (source: number, line: TailLine) => void
   readonly onNotice: (notice: Pick<LogNotice, 'source' | 'text' | 'tone'>) => void
   readonly onChange: () => void

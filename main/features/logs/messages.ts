@@ -1,12 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { ContainerRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { Termination } from './pods.ts'
-
-export interface ContainerRef {
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
-}
 
 export type LogFailure =
   /** A transient error. */

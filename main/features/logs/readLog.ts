@@ -2,9 +2,9 @@ import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ApiResponse, ClusterSession } from '#main/cluster/session/index.ts'
 import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
+import type { ContainerRef } from '#shared/kube/index.ts'
 import { LineSplitter } from './lineSplitter.ts'
 import { maxLineBytes } from './lineStore.ts'
-import type { ContainerRef } from './messages.ts'
 
 export type LogQuery = Readonly<Record<string, string | number | boolean | undefined>>
 

@@ -1,6 +1,8 @@
 /** Evaluates queries from the Network view and the CLI. Runs in the network worker. */
+
 import { getOrCreate, once } from '#shared/async/index.ts'
 import type { NetworkQuery, NetworkResult, WorkloadMatrix } from '#shared/ipc/index.ts'
+import { namespacedName } from '#shared/kube/index.ts'
 import { findNetworkProblems } from '#shared/network/checks.ts'
 import {
   buildNamespaceMatrix,
@@ -52,16 +54,14 @@ export function createQueryHandler(snapshot: NetworkSnapshot): (query: NetworkQu
 }
 
 export function getIncompleteReasons({ policies, unevaluated }: NetworkModel): readonly string[] {
-  const nameOf = ({ namespace, name }: { readonly namespace: string; readonly name: string }): string =>
-    namespace === '' ? name : `${namespace}/${name}`
   const byKind = Map.groupBy(unevaluated, ({ apiVersion, kind }) => `${kind} (${apiVersion.split('/')[0]})`)
   return [
     ...policies.flatMap(({ ref, problems }) =>
-      problems.slice(0, 3).map(problem => `${ref.kind} ${nameOf(ref)} is malformed at ${problem}.`),
+      problems.slice(0, 3).map(problem => `${ref.kind} ${namespacedName(ref)} is malformed at ${problem}.`),
     ),
     ...[...byKind].map(([kind, refs]) => {
       const others = refs.length > 3 ? ` and ${pluralize(refs.length - 3, 'other')}` : ''
-      return `Gatehouse does not evaluate ${kind} ${refs.slice(0, 3).map(nameOf).join(', ')}${others}.`
+      return `Gatehouse does not evaluate ${kind} ${refs.slice(0, 3).map(namespacedName).join(', ')}${others}.`
     }),
   ]
 }

@@ -3,8 +3,8 @@ import { maxFallbackNamespaces } from '#main/cluster/live/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { errorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, SkippedResource } from '#shared/ipc/index.ts'
-import type { ResourceInfo } from '#shared/kube/index.ts'
-import { type EntryGroup, getSearchableKinds, groupEntries, qualifiedName } from './kinds.ts'
+import { formatGroupResource, type ResourceInfo } from '#shared/kube/index.ts'
+import { type EntryGroup, getSearchableKinds, groupEntries } from './kinds.ts'
 import { listMetadata } from './list.ts'
 
 export type SearchScope = Pick<ParamsOf<Contract['search.objects']>, 'namespaces' | 'kind'>
@@ -55,7 +55,7 @@ export class ContextIndex {
     const kinds = getSearchableKinds(resources)
       .filter(info => namespaces.length === 0 || info.namespaced)
       .filter(info => kind === null || (info.group === kind.group && info.kind === kind.kind))
-    const servedNames = new Set(kinds.map(qualifiedName))
+    const servedNames = new Set(kinds.map(formatGroupResource))
     for (const name of this.#groups.keys()) if (!servedNames.has(name)) this.#groups.delete(name)
     const skipped = failures.map(
       ({ groupVersion, error }): SkippedResource => ({
@@ -80,7 +80,7 @@ export class ContextIndex {
   async #load(info: ResourceInfo, refresh: RefreshState): Promise<void> {
     const { signal } = refresh.controller
     if (signal.aborted) return
-    const resource = qualifiedName(info)
+    const resource = formatGroupResource(info)
     const groups: EntryGroup[] = []
     // On the first load, each page is searchable as soon as it arrives.
     if (!this.#groups.has(resource)) this.#groups.set(resource, groups)

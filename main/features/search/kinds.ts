@@ -1,7 +1,13 @@
 /** Which kinds are searched, and how their objects rank. */
 
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
-import { guessResourceName, kindNames, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
+import {
+  formatGroupResource,
+  guessResourceName,
+  kindNames,
+  type Resource,
+  type ResourceInfo,
+} from '#shared/kube/index.ts'
 import type { ObjectEntry } from './protobuf.ts'
 
 /** Objects of one kind and rank. */
@@ -45,13 +51,8 @@ const ranksByResource: ReadonlyMap<string, number> = new Map(
 /** Excluded from search, because their names duplicate those of other objects. */
 const excludedPattern = /^(events|events\.events\.k8s\.io|componentstatuses|.*\.metrics\.k8s\.io)$/
 
-/** For example `pods` or `deployments.apps`. */
-export function qualifiedName({ group, resource }: Resource): string {
-  return group === '' ? resource : `${resource}.${group}`
-}
-
 function rankOf(info: Resource): number {
-  return ranksByResource.get(qualifiedName(info)) ?? rank.other
+  return ranksByResource.get(formatGroupResource(info)) ?? rank.other
 }
 
 /**
@@ -71,7 +72,8 @@ export function getSearchableKinds(resources: readonly ResourceInfo[]): readonly
     rankOf(info) === rank.pod ? rank.common : bestPossibleRank(info)
   return resources
     .filter(
-      info => info.preferred && info.verbs.includes('list') && !excludedPattern.test(qualifiedName(info)),
+      info =>
+        info.preferred && info.verbs.includes('list') && !excludedPattern.test(formatGroupResource(info)),
     )
     .sort((a, b) => loadOrder(a) - loadOrder(b))
 }
@@ -86,7 +88,7 @@ export function groupEntries(
   seenReleases: Set<string>,
 ): readonly EntryGroup[] {
   const resource = { group: info.group, version: info.version, resource: info.resource }
-  const names = [...kindNames(info), qualifiedName(info)]
+  const names = [...kindNames(info), formatGroupResource(info)]
   const group = { resource, kind: info.kind, names, kindRank: rankOf(info), entries }
   if (!storesHelmReleases(info)) return [group]
   const revisions = entries.filter(isHelmRevision)
@@ -108,5 +110,5 @@ function isHelmRevision({ labels }: ObjectEntry): boolean {
 }
 
 function storesHelmReleases(info: Resource): boolean {
-  return ['secrets', 'configmaps'].includes(qualifiedName(info))
+  return ['secrets', 'configmaps'].includes(formatGroupResource(info))
 }

@@ -17,7 +17,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { type AppErrorBody, errorBody, isCanceled } from '#shared/errors/index.ts'
 import type { Operation } from '#shared/ipc/index.ts'
-import type { KubeObject } from '#shared/kube/index.ts'
+import { type KubeObject, namespacedName } from '#shared/kube/index.ts'
 import { createOperation, describeMissingInput, operationsWithoutForm } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'
 import styles from './Operations.module.css'
@@ -219,9 +219,7 @@ interface TargetSummaryProps {
 
 function TargetSummary({ request: { type, context, targets } }: TargetSummaryProps) {
   const entry = useContextEntry(context)
-  const names = targets
-    .slice(0, 5)
-    .map(({ namespace, name }) => (namespace === '' ? name : `${namespace}/${name}`))
+  const names = targets.slice(0, 5).map(namespacedName)
   const remaining = targets.length - names.length
   return (
     <p className={styles.targetSummary}>

@@ -1,8 +1,5 @@
-import type { ContextId } from '#shared/kube/index.ts'
+import type { ContainerRef, ContextId } from '#shared/kube/index.ts'
 
-export interface ContainerTarget {
+export interface ContainerTarget extends ContainerRef {
   readonly context: ContextId
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
 }

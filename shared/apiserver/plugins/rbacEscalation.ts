@@ -1,4 +1,13 @@
-import { fieldsOf, isEqual, isSet, type JsonObject, objectOf, stringOf, textAt } from '#shared/kube/index.ts'
+import {
+  fieldsOf,
+  formatGroupResource,
+  isEqual,
+  isSet,
+  type JsonObject,
+  objectOf,
+  stringOf,
+  textAt,
+} from '#shared/kube/index.ts'
 import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
 import {
   authorizeRequest,
@@ -9,7 +18,6 @@ import {
   type UserRules,
 } from '#shared/rbac/userRules.ts'
 import { defineWritePlugin, type PluginResult, type PluginRun } from './admissionPlugin.ts'
-import { formatGroupResource } from './statuses.ts'
 
 const rbacGroup = 'rbac.authorization.k8s.io'
 const fullAccessRules: readonly RoleRule[] = readRoleRules([

@@ -1,10 +1,5 @@
 import type { TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
-import { type JsonObject, textAt } from '#shared/kube/index.ts'
-
-/** `deployments.apps`, or `pods` for the core group. */
-export function formatGroupResource(resource: { readonly group: string; readonly resource: string }): string {
-  return resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
-}
+import { formatGroupResource, type JsonObject, textAt } from '#shared/kube/index.ts'
 
 /** Builds the API server's `<resource> "<name>" is forbidden: …` status. Omits an empty name. */
 export function forbidden(

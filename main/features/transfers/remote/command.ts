@@ -3,12 +3,10 @@ import { exec } from '#main/cluster/channels/exec.ts'
 import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
+import type { ContainerRef } from '#shared/kube/index.ts'
 
-export interface ContainerTarget {
+export interface ContainerTarget extends ContainerRef {
   readonly session: ClusterSession
-  readonly namespace: string
-  readonly pod: string
-  readonly container: string
 }
 
 export interface CommandResult {

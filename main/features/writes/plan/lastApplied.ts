@@ -1,5 +1,5 @@
 import { kubectlManager, lastAppliedPath, parseLastApplied } from '#shared/apiserver/apply/kubectl.ts'
-import { valueAt, withValue } from '#shared/diff/index.ts'
+import { toYamlSafeJson, valueAt, withValue } from '#shared/diff/index.ts'
 import {
   formatPath,
   formatPointer,
@@ -10,7 +10,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { isEquivalent } from './changes.ts'
-import { applyPatchType, jsonPatchType, serializeApplyBody } from './request.ts'
+import { applyPatchType, jsonPatchType } from './request.ts'
 import { concurrentChangeError } from './update.ts'
 
 /** Whether the API server will copy the request body into the last-applied annotation. */
@@ -45,7 +45,7 @@ export function withoutOldSecretValues(
   if (annotation === JSON.stringify(manifest)) return request
   const addAnnotation = (text: string): string => {
     const value = tryParseJsonExact(text)
-    return serializeApplyBody(
+    return toYamlSafeJson(
       contentType === jsonPatchType && Array.isArray(value)
         ? [...value, { op: 'add', path: formatPointer(lastAppliedPath), value: annotation }]
         : withValue(value, lastAppliedPath, annotation),

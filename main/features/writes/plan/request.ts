@@ -12,17 +12,6 @@ export const patchContentTypes = {
 } as const
 export type PatchType = keyof typeof patchContentTypes
 
-/**
- * Serializes a server-side apply body. The API server parses it as YAML, so escape the characters that JSON
- * allows but YAML rejects or folds.
- */
-export function serializeApplyBody(value: unknown): string {
-  return JSON.stringify(value).replace(
-    /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g,
-    character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
-}
-
 /** Returns a name such as `Deployment shop/web` or `Node worker-1`. */
 export function formatObjectName(
   kind: string,

@@ -1,8 +1,8 @@
 import { createManagerLookup, isAppliedBy } from '#shared/apiserver/apply/owners.ts'
-import { compare, listChanges, valueAt, withoutServerFields } from '#shared/diff/index.ts'
+import { compare, listChanges, toYamlSafeJson, valueAt, withoutServerFields } from '#shared/diff/index.ts'
 import { type FieldPath, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { isWithin } from '../plan/changes.ts'
-import { applyPatchType, parseRequestBody, serializeApplyBody } from '../plan/request.ts'
+import { applyPatchType, parseRequestBody } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { concurrentChangeError } from '../plan/update.ts'
 
@@ -68,7 +68,7 @@ export function withPrecondition(
 ): string | null {
   const applyBody = parseRequestBody({ body })
   if (!isMapping(applyBody?.metadata)) return null
-  return serializeApplyBody({ ...applyBody, metadata: { [field]: metadata[field], ...applyBody.metadata } })
+  return toYamlSafeJson({ ...applyBody, metadata: { [field]: metadata[field], ...applyBody.metadata } })
 }
 
 export type PreconditionField = 'resourceVersion' | 'uid'

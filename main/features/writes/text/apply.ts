@@ -8,7 +8,7 @@ import {
 } from '#shared/apiserver/apply/kubectl.ts'
 import { findRetainedFields, getAppliedFields, releaseFields } from '#shared/apiserver/apply/owners.ts'
 import { type ApplyConflict, predictApply } from '#shared/apiserver/apply/predict.ts'
-import { valueAt, withoutServerFields, withoutValue } from '#shared/diff/index.ts'
+import { toYamlSafeJson, valueAt, withoutServerFields, withoutValue } from '#shared/diff/index.ts'
 import type { WriteMethod } from '#shared/ipc/index.ts'
 import {
   type FieldPath,
@@ -19,7 +19,7 @@ import {
 } from '#shared/kube/index.ts'
 import { isOwnConflict } from '../plan/conflicts.ts'
 import { buildOwnershipPatch } from '../plan/ownership.ts'
-import { appFieldManager, applyPatchType, jsonPatchType, serializeApplyBody } from '../plan/request.ts'
+import { appFieldManager, applyPatchType, jsonPatchType } from '../plan/request.ts'
 import { buildUpdate } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import type { WriteTarget } from './types.ts'
@@ -42,7 +42,7 @@ export function buildApplyRequests(
     ...baseRequest,
     method: 'PATCH',
     contentType: applyPatchType,
-    body: serializeApplyBody(applied),
+    body: toYamlSafeJson(applied),
   } as const
   if (live === null) return [{ ...applyRequest, force }]
 

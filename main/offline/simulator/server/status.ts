@@ -1,4 +1,5 @@
 import { notInSnapshotReason } from '#shared/errors/index.ts'
+import { formatGroupResource } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
 
 /** A non-2xx response. Handlers throw it, and the server sends it as a `Status` object. */
@@ -64,9 +65,6 @@ export const cannotConnectToPod = (isSnapshot: boolean): StatusError =>
       : 'Cannot connect to a Pod in the sample cluster, because its Pods are simulated.',
   )
 
-export const qualifiedName = ({ group, resource }: StoredResource): string =>
-  group === '' ? resource : `${resource}.${group}`
-
 /** The `details` of a Status about one object. */
 export function objectDetails({ group, resource }: StoredResource, name: string): object {
   return { name, ...(group === '' ? {} : { group }), kind: resource }
@@ -74,7 +72,7 @@ export function objectDetails({ group, resource }: StoredResource, name: string)
 
 export function objectNotFound(resource: StoredResource, name: string): StatusError {
   const details = objectDetails(resource, name)
-  return new StatusError(404, 'NotFound', `${qualifiedName(resource)} "${name}" not found`, { details })
+  return new StatusError(404, 'NotFound', `${formatGroupResource(resource)} "${name}" not found`, { details })
 }
 
 export const methodNotAllowed = (message: string): StatusError =>

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
-import { parseServiceAccountUsername, withImplicitGroups } from '#shared/kube/index.ts'
+import { formatGroupResource, parseServiceAccountUsername, withImplicitGroups } from '#shared/kube/index.ts'
 import type { AuthorizationLookup, Subject } from '#shared/rbac/request.ts'
-import { badRequest, objectDetails, qualifiedName, StatusError } from './status.ts'
+import { badRequest, objectDetails, StatusError } from './status.ts'
 
 /**
  * Returns the impersonated user if the request has impersonation headers, otherwise `user`.
@@ -26,7 +26,7 @@ export function resolveEffectiveUser(
     const result = authorize({ kind: 'resource', subject: user, verb: 'impersonate', resource: target })
     if (result?.decision === 'allow') return
     const scope = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`
-    const message = `${qualifiedName(target)} "${name}" is forbidden: User "${user.username}" cannot impersonate resource "${resource}" in API group "${group}" ${scope}`
+    const message = `${formatGroupResource(target)} "${name}" is forbidden: User "${user.username}" cannot impersonate resource "${resource}" in API group "${group}" ${scope}`
     throw new StatusError(403, 'Forbidden', message, { details: objectDetails(target, name) })
   }
   const account = parseServiceAccountUsername(impersonated.username)

@@ -17,14 +17,14 @@ import {
   isHiddenEntry,
   looksLikeObjects,
 } from './classifyFile.ts'
-import { DocumentReader } from './documentReader.ts'
+import { DocumentReader, type DocumentReaderOptions } from './documentReader.ts'
 import { type DiskFile, LimitExceededError } from './files.ts'
 import { isKustomizationFile } from './kustomization.ts'
 import type { Limits } from './limits.ts'
 import type { LogFiles } from './logFiles.ts'
-import { type ObjectCollector, SnapshotTooLargeError } from './objectCollector.ts'
+import { SnapshotTooLargeError } from './objectCollector.ts'
 import { parsePathHint } from './pathHint.ts'
-import { describeReadError, type Problems } from './problems.ts'
+import { describeReadError } from './problems.ts'
 import { JsonSplitter } from './splitJson.ts'
 import { YamlSplitter } from './splitYaml.ts'
 
@@ -37,15 +37,12 @@ export interface ReadStats {
   archiveEntries: number
 }
 
-interface FileReaderOptions {
-  readonly collector: ObjectCollector
-  readonly problems: Problems
-  readonly limits: Limits
+interface FileReaderOptions
+  extends Pick<DocumentReaderOptions, 'collector' | 'problems' | 'limits' | 'onProgress'> {
   readonly stats: ReadStats
   /** Set if the headers of the archives already exceed a limit. */
   readonly archiveError?: LimitExceededError | undefined
   readonly logs: LogFiles
-  readonly onProgress: () => void
 }
 
 /** A file on disk or inside an archive. Only files on disk allow random access. */

@@ -1,6 +1,5 @@
-import { at, findObject } from '#shared/kube/index.ts'
+import { at, findObject, formatGroupResource } from '#shared/kube/index.ts'
 import { type AdmissionPlugin, type PluginResult, PluginRun } from '../admissionPlugin.ts'
-import { formatGroupResource } from '../statuses.ts'
 
 const pluginName = 'NamespaceLifecycle'
 const namespaceKind = { group: '', version: 'v1', kind: 'Namespace' }

@@ -1,6 +1,7 @@
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   compareNames,
+  formatGroupResource,
   identityOf,
   type JsonObject,
   type KubeObject,
@@ -17,7 +18,6 @@ import {
   subtractResources,
 } from '#shared/quantity/resourceList.ts'
 import { defineWritePlugin, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
-import { formatGroupResource } from '../statuses.ts'
 import { readScopes } from './scopes.ts'
 import { createEvaluator, type Evaluator } from './usage.ts'
 

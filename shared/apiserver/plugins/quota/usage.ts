@@ -1,6 +1,7 @@
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   compareNames,
+  formatGroupResource,
   isSet,
   type JsonObject,
   objectOf,
@@ -18,7 +19,6 @@ import {
 } from '#shared/quantity/resourceList.ts'
 import { integerAt } from '../json.ts'
 import { getStorageClassName } from '../plugins/volumes.ts'
-import { formatGroupResource } from '../statuses.ts'
 import { hasActiveDeadline, isPodInScope, isPvcInScope, type Scope } from './scopes.ts'
 
 /** How objects of a kind count against quotas. Source: kubernetes, pkg/quota/v1/evaluator/core. */

@@ -1,15 +1,15 @@
-import type { KubeObject } from '#shared/kube/index.ts'
+import { formatGroupResource, type KubeObject } from '#shared/kube/index.ts'
 import type { ServedResource } from '../../catalog/served.ts'
 import type { StoredResource } from '../../store/index.ts'
 import { toText } from '../../tables/index.ts'
-import { objectDetails, qualifiedName, StatusError } from '../status.ts'
+import { objectDetails, StatusError } from '../status.ts'
 
 export function alreadyExists(
   resource: ServedResource,
   name: string,
   warnings: readonly string[],
 ): StatusError {
-  const message = `${qualifiedName(resource)} "${name}" already exists`
+  const message = `${formatGroupResource(resource)} "${name}" already exists`
   return new StatusError(409, 'AlreadyExists', message, { details: objectDetails(resource, name), warnings })
 }
 
@@ -32,7 +32,7 @@ export function findUpdateConflict(
 }
 
 export function conflictError(resource: StoredResource, name: string, reason: string): StatusError {
-  const message = `Operation cannot be fulfilled on ${qualifiedName(resource)} "${name}": ${reason}`
+  const message = `Operation cannot be fulfilled on ${formatGroupResource(resource)} "${name}": ${reason}`
   return new StatusError(409, 'Conflict', message, { details: objectDetails(resource, name) })
 }
 
