@@ -1,5 +1,6 @@
 import type { CauseTarget, LogTarget, PolicySelection, WebhookSelection } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
+import { decodeUrlPart } from '#shared/text/index.ts'
 import {
   type AuditParams,
   defaultAuditParams,
@@ -142,8 +143,9 @@ export function getTabIdentity(address: Address): string {
 /** Parses a fragment such as `#/c/prod/l/apps/v1/deployments?ns=shop`. Null if no route matches. */
 export function parseAddress(text: string): Address | null {
   const queryStart = text.indexOf('?')
-  const segments = decodeSegments((queryStart < 0 ? text : text.slice(0, queryStart)).replace(/^#?\/?/, ''))
-  if (segments === null) return null
+  const path = (queryStart < 0 ? text : text.slice(0, queryStart)).replace(/^#?\/?/, '')
+  const segments = path.split('/').map(decodeUrlPart)
+  if (!segments.every(segment => segment !== null)) return null
   const query = new URLSearchParams(queryStart < 0 ? '' : text.slice(queryStart + 1))
   for (const route of routesByView.values()) {
     const address = route.parse(segments, query)
@@ -157,12 +159,4 @@ export function withoutSecrets(text: string): string {
   if (!/[?&](?:yaml|text|draft)=/.test(text)) return text
   const address = parseAddress(text)
   return address === null ? text.slice(0, text.indexOf('?')) : formatAddress(address)
-}
-
-function decodeSegments(path: string): readonly string[] | null {
-  try {
-    return path.split('/').map(decodeURIComponent)
-  } catch {
-    return null
-  }
 }

@@ -1,3 +1,5 @@
+import type { ApiPath } from '#shared/kube/index.ts'
+
 /** The user that an authorization check is about. */
 export interface Subject {
   readonly username: string
@@ -16,12 +18,7 @@ export type AuthorizationQuery =
     }
 
 /** The version is always `*`. Unset fields are empty, and an empty namespace is cluster-wide. */
-export interface ResourceAttributes {
-  readonly group: string
-  readonly resource: string
-  readonly subresource: string
-  readonly namespace: string
-  readonly name: string
+export interface ResourceAttributes extends ApiPath {
   /** The raw selector. One that fails to parse is ignored. */
   readonly fieldSelector: string
   readonly labelSelector: string

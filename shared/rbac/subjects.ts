@@ -1,4 +1,5 @@
 import {
+  type ApiPath,
   parseServiceAccountUsername,
   serviceAccountUsername,
   withImplicitGroups,
@@ -13,13 +14,8 @@ export interface RbacSubject {
 }
 
 /** A request for a resource, or for a non-resource URL if `path` is set. An empty namespace is cluster-wide. */
-export interface AccessRequest {
+export interface AccessRequest extends ApiPath {
   readonly verb: string
-  readonly group: string
-  readonly resource: string
-  readonly subresource: string
-  readonly namespace: string
-  readonly name: string
   readonly path: string
 }
 

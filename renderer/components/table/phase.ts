@@ -78,12 +78,10 @@ function sumProgress(items: readonly Progress[]): Progress {
   return { received, total }
 }
 
-const numberFormat = new Intl.NumberFormat()
-
 /** `4,500 of 10,231`, or `4,500` while the total is not known. */
 export function formatProgress(received: number, total: number | null): string {
-  if (total === null) return numberFormat.format(received)
-  return `${numberFormat.format(received)} of ${numberFormat.format(Math.max(total, received))}`
+  if (total === null) return received.toLocaleString()
+  return `${received.toLocaleString()} of ${Math.max(total, received).toLocaleString()}`
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 export { completionStyles } from './appearance.ts'
 export { baseYamlExtensions } from './baseExtensions.ts'
+export { HintWidget } from './hintWidget.ts'
 export { ManifestEditor, type ManifestEditorHandle, type ManifestEditorProps } from './ManifestEditor.tsx'
 export type { EditorProblem } from './manifestView.ts'
 export { TextEditor } from './textEditor.ts'

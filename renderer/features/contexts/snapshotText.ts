@@ -2,11 +2,10 @@ import type { Snapshot, SnapshotProblem } from '#shared/ipc/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 const decimalFormat = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 })
-const integerFormat = new Intl.NumberFormat()
 
 /** Formats a size in decimal units, as most file managers do: `12.4 MB`, `830 kB`. */
 export function formatFileSize(bytes: number): string {
-  if (bytes < 1000) return `${integerFormat.format(bytes)} bytes`
+  if (bytes < 1000) return `${bytes.toLocaleString()} bytes`
   return bytes < 1_000_000
     ? `${decimalFormat.format(bytes / 1000)} kB`
     : `${decimalFormat.format(bytes / 1_000_000)} MB`
@@ -19,15 +18,15 @@ export function summarizeProblems({ status, problems, problemCount }: Snapshot):
   if (problems.length === problemCount && readErrors.length === 0)
     return problemCount === 1
       ? '1 object appears more than once with different content'
-      : `${integerFormat.format(problemCount)} objects appear more than once with different content`
+      : `${problemCount.toLocaleString()} objects appear more than once with different content`
   const fileCount = new Set(readErrors.map(problem => problem.file)).size
   // If the list is truncated, the number of affected files is unknown.
   if (problems.length < problemCount)
-    return `${integerFormat.format(problemCount)} problems occurred while loading the snapshot`
+    return `${problemCount.toLocaleString()} problems occurred while loading the snapshot`
   const totalSuffix =
-    status.phase === 'ready' ? ` of ${integerFormat.format(Math.max(fileCount, status.fileCount))}` : ''
+    status.phase === 'ready' ? ` of ${Math.max(fileCount, status.fileCount).toLocaleString()}` : ''
   const noun = totalSuffix === '' && fileCount === 1 ? 'file' : 'files'
-  return `${integerFormat.format(fileCount)}${totalSuffix} ${noun} could not be read completely`
+  return `${fileCount.toLocaleString()}${totalSuffix} ${noun} could not be read completely`
 }
 
 export function hasOnlyDuplicates({ problems, problemCount }: Snapshot): boolean {

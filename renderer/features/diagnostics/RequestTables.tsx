@@ -11,14 +11,14 @@ import {
 import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
-import { formatCount, formatMs, getRequestOutcome } from './format.ts'
+import { formatMs, getRequestOutcome } from './format.ts'
 
 const operationColumns: readonly DataColumn<OperationSummary>[] = [
   { title: 'Request', isRowHeader: true, cell: row => row.operation },
-  { title: 'Count', cell: row => formatCount(row.count) },
+  { title: 'Count', cell: row => row.count.toLocaleString() },
   {
     title: 'Failed',
-    cell: ({ failed }) => <Status tone={failed > 0 ? 'bad' : null} text={formatCount(failed)} />,
+    cell: ({ failed }) => <Status tone={failed > 0 ? 'bad' : null} text={failed.toLocaleString()} />,
   },
   { title: 'p50', cell: row => formatMs(row.p50) },
   { title: 'p95', cell: row => formatMs(row.p95) },
@@ -64,7 +64,7 @@ const streamColumns: readonly DataColumn<RequestTiming>[] = [
     cell: ({ lastBytesAt }) => (lastBytesAt === 0 ? 'none yet' : <TimeAgo since={lastBytesAt} />),
   },
   { title: 'Bytes', cell: row => formatBytes(row.bytes) },
-  { title: 'Retries', cell: row => formatCount(row.retries) },
+  { title: 'Retries', cell: row => row.retries.toLocaleString() },
 ]
 
 export function StreamTable({ streams }: { readonly streams: readonly RequestTiming[] }) {
@@ -87,8 +87,8 @@ const requestColumns: readonly DataColumn<RequestTiming>[] = [
   { title: 'Time to first byte', cell: row => (row.headersMs === null ? '' : formatMs(row.headersMs)) },
   { title: 'Duration', cell: row => (row.totalMs === null ? 'pending' : formatMs(row.totalMs)) },
   { title: 'Bytes', cell: row => formatBytes(row.bytes) },
-  { title: 'Retries', cell: row => formatCount(row.retries) },
-  { title: 'Warnings', cell: row => formatCount(row.warnings) },
+  { title: 'Retries', cell: row => row.retries.toLocaleString() },
+  { title: 'Warnings', cell: row => row.warnings.toLocaleString() },
   { title: 'Time', cell: row => <Age since={row.startedAt} /> },
 ]
 const initialRequestCount = 40
@@ -134,7 +134,7 @@ function Status({ tone, text }: ReturnType<typeof getRequestOutcome>) {
 function ShowAllButton({ count, onPress }: { readonly count: number; readonly onPress: () => void }) {
   return (
     <div>
-      <Button variant="quiet" onPress={onPress}>{`Show all ${formatCount(count)}`}</Button>
+      <Button variant="quiet" onPress={onPress}>{`Show all ${count.toLocaleString()}`}</Button>
     </div>
   )
 }

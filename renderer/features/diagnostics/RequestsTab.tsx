@@ -11,7 +11,7 @@ import { useContextLabels, useStream } from '#renderer/platform/live/index.ts'
 import type { ContextTimings, ProcessStats, Timings } from '#shared/ipc/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
-import { formatCount, formatMs } from './format.ts'
+import { formatMs } from './format.ts'
 import { RequestTable, RequestTypeTable, StreamTable } from './RequestTables.tsx'
 
 /** Shows process statistics and the request timings of a context. */
@@ -48,7 +48,7 @@ function ProcessSummary({ stats }: { readonly stats: ProcessStats }) {
       'Event loop delay',
       `p50 ${formatMs(stats.loopDelayP50)}, p99 ${formatMs(stats.loopDelayP99)}, max ${formatMs(stats.loopDelayMax)}`,
     ],
-    ['Open watches', formatCount(stats.openWatches)],
+    ['Open watches', stats.openWatches.toLocaleString()],
     ['Uptime', formatDuration(stats.uptime * 1000)],
   ] as const
   return (
@@ -84,10 +84,13 @@ function ContextRequests({ timings, context, onSelect }: ContextRequestsProps) {
       </div>
       {detail !== null && detail.context === context && (
         <>
-          <Section title="By request type" subtitle={`last ${formatCount(detail.requests.length)} requests`}>
+          <Section
+            title="By request type"
+            subtitle={`last ${detail.requests.length.toLocaleString()} requests`}
+          >
             <RequestTypeTable operations={detail.operations} />
           </Section>
-          <Section title="Open streams" subtitle={formatCount(detail.streams.length)}>
+          <Section title="Open streams" subtitle={detail.streams.length.toLocaleString()}>
             <StreamTable streams={detail.streams} />
           </Section>
           <Section title="Recent requests">
@@ -100,6 +103,6 @@ function ContextRequests({ timings, context, onSelect }: ContextRequestsProps) {
 }
 
 function formatTotals({ total, failed }: ContextTimings): string {
-  const requests = `${formatCount(total)} ${total === 1 ? 'request' : 'requests'}`
-  return `${requests}, ${failed === 0 ? 'none failed' : `${formatCount(failed)} failed`}`
+  const requests = `${total.toLocaleString()} ${total === 1 ? 'request' : 'requests'}`
+  return `${requests}, ${failed === 0 ? 'none failed' : `${failed.toLocaleString()} failed`}`
 }

@@ -1,17 +1,12 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
 import type { RequestTiming } from '#shared/ipc/index.ts'
 
-const integerFormat = new Intl.NumberFormat()
 const decimalFormat = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 })
 
 /** Formats a duration as `0.4 ms`, `12 ms` or `1.2 s`. */
 export function formatMs(ms: number): string {
   if (ms >= 1000) return `${decimalFormat.format(ms / 1000)} s`
-  return `${ms < 10 ? decimalFormat.format(ms) : integerFormat.format(Math.round(ms))} ms`
-}
-
-export function formatCount(count: number): string {
-  return integerFormat.format(count)
+  return `${ms < 10 ? decimalFormat.format(ms) : Math.round(ms).toLocaleString()} ms`
 }
 
 /** Returns a request's status code, or a short label if it has none. */

@@ -7,6 +7,7 @@ import {
   KeyList,
   TextField,
 } from '#renderer/components/ui/index.ts'
+import { omitKeys } from '#renderer/components/view/omitKeys.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import { validateDataKey } from './draft.ts'
@@ -15,14 +16,7 @@ import type { FormProps } from './form.ts'
 import { KeyPanel } from './KeyPanel.tsx'
 import keyStyles from './Keys.module.css'
 import type { ValueBytes } from './keyBytes.ts'
-import {
-  buildKeyRows,
-  type KeyChanges,
-  type KeyRow,
-  renameKey,
-  withChange,
-  withoutChange,
-} from './keyEdits.ts'
+import { buildKeyRows, type KeyChanges, type KeyRow, renameKey, withChange } from './keyEdits.ts'
 import styles from './Operations.module.css'
 
 /** The filter is shown above this number of keys. */
@@ -92,7 +86,7 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
           validateName={validateName}
           onRead={bytes => loadedValues.set(row.key, bytes)}
           onSet={bytes => updateChanges(withChange(changes, row.key, bytes))}
-          onRevert={() => updateChanges(withoutChange(changes, row.key))}
+          onRevert={() => updateChanges(omitKeys(changes, row.key))}
           onRename={(to, bytes) => {
             updateChanges(
               renameKey(changes, { from: row.key, to, bytes, existsOnServer: row.state !== 'added' }),

@@ -40,11 +40,6 @@ export function withChange(changes: KeyChanges, key: string, bytes: ValueBytes |
   return { ...changes, [key]: bytes }
 }
 
-/** Discards a key's pending change. */
-export function withoutChange(changes: KeyChanges, key: string): KeyChanges {
-  return omitKeys(changes, key)
-}
-
 /** Moves a value to a new key. If the old key exists on the server, it is marked for removal. */
 export function renameKey(
   changes: KeyChanges,
@@ -55,6 +50,6 @@ export function renameKey(
     existsOnServer,
   }: { from: string; to: string; bytes: ValueBytes; existsOnServer: boolean },
 ): KeyChanges {
-  const rest = existsOnServer ? withChange(changes, from, null) : withoutChange(changes, from)
+  const rest = existsOnServer ? withChange(changes, from, null) : omitKeys(changes, from)
   return withChange(rest, to, bytes)
 }

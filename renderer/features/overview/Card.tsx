@@ -5,12 +5,6 @@ import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import styles from './Overview.module.css'
 
-const numberFormat = new Intl.NumberFormat()
-
-export function formatNumber(value: number): string {
-  return numberFormat.format(value)
-}
-
 export interface CardProps {
   readonly title: string
   /** Shown after the title. */
@@ -72,8 +66,8 @@ function formatLoadProgress(loadingSources: readonly OverviewSource[]): string {
   const expected = loadingSources.reduce((sum, source) => sum + (source.expected ?? 0), 0)
   if (received === 0) return 'loading…'
   return expected > 0
-    ? `${formatNumber(received)} of ${formatNumber(expected)}`
-    : `${formatNumber(received)} loaded`
+    ? `${received.toLocaleString()} of ${expected.toLocaleString()}`
+    : `${received.toLocaleString()} loaded`
 }
 
 interface UnavailableNoticeProps {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { Overview, StateCount } from '#shared/ipc/index.ts'
-import { Card, CardLink, CardNote, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
+import { Card, CardLink, CardNote, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
 import { getListUrl, StateCountTag } from './StateCountTag.tsx'
 
@@ -33,7 +33,7 @@ export function NodesCard({ context, overview }: NodesCardProps) {
       sources={[source]}
       subtitle={
         href !== null && !isUnavailable(source) ? (
-          <CardLink to={href}>{formatNumber(total)}</CardLink>
+          <CardLink to={href}>{total.toLocaleString()}</CardLink>
         ) : undefined
       }
     >

@@ -8,7 +8,7 @@ import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { healthTone } from '#shared/kinds/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { CardLink, formatNumber } from './Card.tsx'
+import { CardLink } from './Card.tsx'
 import styles from './Problems.module.css'
 
 interface ProblemRowProps extends ContextProps {
@@ -126,7 +126,7 @@ function AffectedObjects({
                 ` in ${object.namespace}`}
             </span>
           ))}
-          {hiddenCount > 0 && ` and ${formatNumber(hiddenCount)} more`}
+          {hiddenCount > 0 && ` and ${hiddenCount.toLocaleString()} more`}
         </span>
       )}
       {podCount > (responsibleObject.kind === 'Pod' ? 1 : 0) && <span>{pluralize(podCount, 'Pod')}</span>}

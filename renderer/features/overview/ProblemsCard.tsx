@@ -9,7 +9,7 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { Card, CardLink, formatNumber } from './Card.tsx'
+import { Card, CardLink } from './Card.tsx'
 import { ProblemRow } from './ProblemRow.tsx'
 import styles from './Problems.module.css'
 import { ViolationsRow } from './ViolationsRow.tsx'
@@ -30,7 +30,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
   return (
     <Card
       title="Problems"
-      subtitle={total > 0 ? formatNumber(total) : undefined}
+      subtitle={total > 0 ? total.toLocaleString() : undefined}
       status={total > 0 && !report?.complete && <Chip>checking…</Chip>}
     >
       {total === 0 ? (
@@ -51,7 +51,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
       {problems.length > initialRowCount && (
         <div className="wrapping-row hint-text">
           <Button onPress={() => setShowAll(!showAll)}>{showAll ? 'Show fewer' : 'Show all'}</Button>
-          {`Showing ${formatNumber(visible.length)} of ${formatNumber(total)}.`}
+          {`Showing ${visible.length.toLocaleString()} of ${total.toLocaleString()}.`}
           {showAll && total > visible.length && (
             <CardLink to={urlFor.map(context)}>See the rest on the map</CardLink>
           )}

@@ -1,6 +1,6 @@
 import { Age, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ControlPlane, HealthReport } from '#shared/ipc/index.ts'
-import { Card, formatNumber } from './Card.tsx'
+import { Card } from './Card.tsx'
 import styles from './Overview.module.css'
 
 /** Shows the API server's version and health. Failed checks appear in the Problems card. */
@@ -72,7 +72,7 @@ function HealthStatus({ report }: { readonly report: HealthReport }) {
   const { state, checks, checkedAt } = report
   if (state === 'loading') return <span className="secondary-text">Checking…</span>
   const labels = {
-    good: checks.length === 0 ? 'ok' : `all ${formatNumber(checks.length)} checks pass`,
+    good: checks.length === 0 ? 'ok' : `all ${checks.length.toLocaleString()} checks pass`,
     bad: `failed (${report.error?.status ?? 'error'})`,
     unreadable: report.error?.kind === 'denied' ? 'forbidden' : 'unknown',
   }

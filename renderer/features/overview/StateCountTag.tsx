@@ -3,7 +3,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { OverviewSource, StateCount } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { CardLink, formatNumber } from './Card.tsx'
+import { CardLink } from './Card.tsx'
 import styles from './Overview.module.css'
 
 /** Returns the URL of the list of objects behind a count, or null if the kind has no list. */
@@ -27,7 +27,7 @@ export function StateCountTag({ context, source, stateCount }: StateCountTagProp
   const content = (
     <>
       {stateCount.tone !== null && <StatusIcon tone={stateCount.tone} />}
-      <strong className="strong tabular">{formatNumber(stateCount.count)}</strong>{' '}
+      <strong className="strong tabular">{stateCount.count.toLocaleString()}</strong>{' '}
       <span className="ellipsis">{stateCount.state === '' ? 'no status' : stateCount.state}</span>
     </>
   )

@@ -4,7 +4,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { KindCounts, Overview } from '#shared/ipc/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
-import { Card, CardLink, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
+import { Card, CardLink, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
 import { getListUrl, StateCountTag } from './StateCountTag.tsx'
 
@@ -38,7 +38,7 @@ const KindRow = memo(function KindLine({ context, counts }: KindRowProps) {
   const plural = `${source.kind}s`
   const href = getListUrl(context, source)
   const totalText =
-    isUnavailable(source) || (source.state === 'loading' && total === 0) ? '–' : formatNumber(total)
+    isUnavailable(source) || (source.state === 'loading' && total === 0) ? '–' : total.toLocaleString()
   return (
     <tr>
       <th scope="row">{href === null ? plural : <CardLink to={href}>{plural}</CardLink>}</th>

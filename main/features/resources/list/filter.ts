@@ -1,3 +1,4 @@
+import { columnKey } from '#shared/ipc/index.ts'
 import { healthText } from '#shared/kinds/index.ts'
 import { isAllReady } from '#shared/kube/index.ts'
 import { getCellText } from './cells.ts'
@@ -107,6 +108,3 @@ class RowText {
     return store.needsHealthColumn ? `${text}\n${healthText(this.#row.health)}` : text
   }
 }
-
-/** Strips spaces and punctuation, so that `Nominated Node` can be typed as `nominatednode`. */
-const columnKey = (name: string): string => name.toLowerCase().replace(/[^a-z0-9%]/g, '')

@@ -1,3 +1,4 @@
+import type { ApiPath } from '#shared/kube/index.ts'
 import { decodeUrlPart } from '#shared/text/index.ts'
 export type Route =
   | { readonly kind: 'version' }
@@ -10,16 +11,9 @@ export type Route =
   | ResourceRoute
   | { readonly kind: 'unknown' }
 
-export interface ResourceRoute {
+export interface ResourceRoute extends ApiPath {
   readonly kind: 'resource'
-  readonly group: string
   readonly version: string
-  readonly namespace: string
-  readonly resource: string
-  /** Empty for the collection. */
-  readonly name: string
-  /** For example `status` or `log`. Empty for the object itself. */
-  readonly subresource: string
 }
 
 const unknownRoute: Route = { kind: 'unknown' }

@@ -16,8 +16,6 @@ export function getCombinedTotals({ totals, engines }: AuditView): AuditTotals {
   return engines === undefined ? totals : mergeTotals(totals, engines.totals)
 }
 
-const numberFormat = new Intl.NumberFormat('en-US')
-
 /** Formats a run's progress, e.g. `4,500 of 10,231 objects · 9 policies · 3.2 s`. */
 export function formatAuditProgress({
   state,
@@ -31,14 +29,14 @@ export function formatAuditProgress({
   const isDone = state === 'done' || total <= done
   const objects = isDone
     ? pluralize(done, 'object')
-    : `${numberFormat.format(done)} of ${pluralize(total, 'object')}`
+    : `${done.toLocaleString('en-US')} of ${pluralize(total, 'object')}`
   return `${objects} · ${pluralize(policies + (engines?.policies ?? 0), 'policy', 'policies')} · ${duration}`
 }
 
 /** Describes where a canceled run stopped, e.g. `after 4,500 of 10,231 objects`. */
 export function formatPartialProgress({ done, total }: Pick<AuditView, 'done' | 'total'>): string {
   if (total === 0) return 'before the objects were counted'
-  return `after ${numberFormat.format(done)} of ${numberFormat.format(total)} objects`
+  return `after ${done.toLocaleString('en-US')} of ${total.toLocaleString('en-US')} objects`
 }
 
 export function describeDraftEffect({
@@ -56,7 +54,7 @@ export function describeDraftEffect({
 
 function formatDeniedCount(newByEffect: AuditTotals['newByEffect']): string {
   const denied = (newByEffect.denied ?? 0) + (newByEffect.error ?? 0)
-  return denied === 0 ? '' : ` (${numberFormat.format(denied)} denied or failed)`
+  return denied === 0 ? '' : ` (${denied.toLocaleString('en-US')} denied or failed)`
 }
 
 /** An undefined state means that the run has started but has not sent an update yet. */

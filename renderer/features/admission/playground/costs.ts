@@ -1,15 +1,13 @@
 /** The API server's cost limit per expression (PerCallLimit in apiserver/pkg/apis/cel/config.go). */
 export const maxCost = 1_000_000
 
-const numberFormat = new Intl.NumberFormat('en-US')
-
 /** Returns the cost as a percentage of the limit. A nonzero cost is at least 1, so it stays visible. */
 export function getCostPercent(cost: number): number {
   return Math.min(100, cost === 0 ? 0 : Math.max(1, (cost / maxCost) * 100))
 }
 
 export function formatCost(cost: number): string {
-  return `CEL cost ${numberFormat.format(cost)} (limit ${numberFormat.format(maxCost)})`
+  return `CEL cost ${cost.toLocaleString('en-US')} (limit ${maxCost.toLocaleString('en-US')})`
 }
 
 const fieldLabels: Readonly<Record<string, string>> = {

@@ -16,7 +16,6 @@ import {
   keymap,
   lineNumbers,
   placeholder,
-  WidgetType,
 } from '@codemirror/view'
 import type { CompletionSources } from '#renderer/components/cel/completion.ts'
 import { completeCel, findExpressionAtCursor } from '#renderer/components/cel/completionSource.ts'
@@ -25,7 +24,12 @@ import {
   findExpressions,
   wholeTextLocation,
 } from '#renderer/components/cel/locations.ts'
-import { baseYamlExtensions, completionStyles, TextEditor } from '#renderer/components/yaml/index.ts'
+import {
+  baseYamlExtensions,
+  completionStyles,
+  HintWidget,
+  TextEditor,
+} from '#renderer/components/yaml/index.ts'
 import { tokenizeCel } from '#shared/admission/model/celTokens.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
 import { findSubexpressionAt, type IssueMark, type Subexpression } from './hints.ts'
@@ -157,25 +161,9 @@ function buildTokenMarks(locations: readonly ExpressionLocation[]): DecorationSe
 }
 
 /** An inline value at the end of a line. It is hidden from screen readers, because the results repeat it. */
-class ValueHint extends WidgetType {
-  readonly text: string
-
-  constructor(text: string) {
-    super()
-    this.text = text
-  }
-
-  override eq(other: ValueHint): boolean {
-    return other.text === this.text
-  }
-
-  override toDOM(): HTMLElement {
-    const hint = document.createElement('span')
-    hint.className = 'valueHint'
-    hint.setAttribute('aria-hidden', 'true')
-    hint.textContent = escapeHidden(this.text)
-    return hint
-  }
+function createValueHint(text: string): Decoration {
+  const widget = new HintWidget(escapeHidden(text), { className: 'valueHint', ariaHidden: 'true' })
+  return Decoration.widget({ widget, side: 1 })
 }
 
 interface OverlayState {
@@ -205,7 +193,7 @@ function buildOverlayMarks({ issues, lineHints }: Overlay, docLength: number): D
     )
   const hints = [...lineHints]
     .filter(([offset]) => offset <= docLength)
-    .map(([offset, text]) => Decoration.widget({ widget: new ValueHint(text), side: 1 }).range(offset))
+    .map(([offset, text]) => createValueHint(text).range(offset))
   return Decoration.set([...marks, ...hints], true)
 }
 

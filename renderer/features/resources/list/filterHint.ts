@@ -1,4 +1,4 @@
-import type { Column } from '#shared/ipc/index.ts'
+import { type Column, columnKey } from '#shared/ipc/index.ts'
 
 /** Columns that can be filtered in every list, even if they are hidden. */
 const builtInColumns: readonly string[] = ['name', 'namespace', 'context']
@@ -41,11 +41,6 @@ function getUnknownColumnHint(term: string, column: string, columns: readonly Co
   const nameList = names.slice(0, maxListedColumns).join(', ')
   const suffix = names.length > maxListedColumns ? ', …' : '.'
   return `No column is named “${column}”, so the filter searches for the text “${term}”. Columns: ${nameList}${suffix}`
-}
-
-/** Normalizes a column name like the main process does: lowercase, without spaces or punctuation. */
-function columnKey(name: string): string {
-  return name.toLowerCase().replace(/[^a-z0-9%]/g, '')
 }
 
 /** Returns a column name as it must be typed in a filter. */

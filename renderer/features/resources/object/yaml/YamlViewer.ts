@@ -13,9 +13,13 @@ import {
   hoverTooltip,
   keymap,
   lineNumbers,
-  WidgetType,
 } from '@codemirror/view'
-import { baseYamlExtensions, TextEditor, viewportDecorations } from '#renderer/components/yaml/index.ts'
+import {
+  baseYamlExtensions,
+  HintWidget,
+  TextEditor,
+  viewportDecorations,
+} from '#renderer/components/yaml/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
 import type { FieldDoc } from './fieldDocs.ts'
 
@@ -138,32 +142,12 @@ function createManagersGutter({ managersAt }: ViewerOptions): Extension {
   })
 }
 
-class FileModeWidget extends WidgetType {
-  readonly #text: string
-
-  constructor(text: string) {
-    super()
-    this.#text = text
-  }
-
-  override eq(other: WidgetType): boolean {
-    return other instanceof FileModeWidget && other.#text === this.#text
-  }
-
-  override toDOM(): HTMLElement {
-    const element = document.createElement('span')
-    element.className = 'mode'
-    element.textContent = this.#text
-    return element
-  }
-}
-
 const fileModePattern = /^\s*(?:- )?(?:defaultMode|mode): (\d+)$/
 
 /** Shows the octal form after each file mode, since the API stores modes in decimal. */
 const octalModeHints = viewportDecorations(({ text, to }) => {
   const mode = fileModePattern.exec(text)?.[1]
   if (mode === undefined) return undefined
-  const widget = new FileModeWidget(`(0${Number(mode).toString(8)})`)
+  const widget = new HintWidget(`(0${Number(mode).toString(8)})`, { className: 'mode' })
   return Decoration.widget({ widget, side: 1 }).range(to)
 })
