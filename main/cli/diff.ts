@@ -1,7 +1,6 @@
 import type { Command } from 'commander'
 import type { FileStep } from '#main/features/writes/text/filePlan.ts'
-import { printYaml, unifiedDiff, withoutServerMetadata } from '#shared/diff/index.ts'
-import type { KubeObject } from '#shared/kube/index.ts'
+import { printForDiff, unifiedDiff } from '#shared/diff/index.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
@@ -41,11 +40,7 @@ export function formatDiff(step: FileStep): readonly string[] {
   const { live, result, hasDryRun, objectName, body, problem, isDryRunRejected } = step
   if (problem !== undefined || isDryRunRejected) return []
   // There is no dry run result if the same input also creates the object's namespace or CRD.
-  const [after, label] = hasDryRun ? [toYaml(result), 'applied'] : [body, 'manifest']
+  const [after, label] = hasDryRun ? [printForDiff(result), 'applied'] : [body, 'manifest']
   const name = oneLine(objectName)
-  return unifiedDiff(toYaml(live), after, [`${name} (live)`, `${name} (${label})`])
-}
-
-function toYaml(object: KubeObject | null): string {
-  return object === null ? '' : printYaml(withoutServerMetadata(object))
+  return unifiedDiff(printForDiff(live), after, [`${name} (live)`, `${name} (${label})`])
 }

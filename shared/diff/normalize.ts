@@ -1,6 +1,6 @@
 import { isMapping, isScalar, type KubeObject, quantityToNumber } from '#shared/kube/index.ts'
 import type { MergeSchema } from './mergeSchema.ts'
-import { definedKeys } from './yaml.ts'
+import { definedKeys, printYaml } from './yaml.ts'
 
 /** Serializes a value for equality checks, ignoring key order. Iterative, so any depth is safe. */
 export function canonicalize(root: unknown): string {
@@ -61,4 +61,8 @@ export function withoutServerFields(object: KubeObject): KubeObject {
 export function withoutServerMetadata(object: KubeObject): KubeObject {
   const { status } = object
   return { ...withoutServerFields(object), ...(status === undefined ? {} : { status }) }
+}
+
+export function printForDiff(object: KubeObject | null): string {
+  return object === null ? '' : printYaml(withoutServerMetadata(object))
 }

@@ -68,3 +68,6 @@ export function getSourceWarnings(sources: readonly SourceLoadState[]): readonly
 export function getSourceGaps(sources: readonly SourceLoadState[]): readonly string[] {
   return getSourceWarnings(sources.filter(({ state }) => state !== 'notServed'))
 }
+
+export const isLoading = (loadStates: readonly SourceLoadState[]): boolean =>
+  loadStates.some(({ state }) => state === 'loading')

@@ -1,6 +1,7 @@
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { FlowResult } from '#shared/ipc/index.ts'
 import {
+  isLoading,
   itemsOf,
   type KubeObject,
   numberAt,
@@ -9,7 +10,6 @@ import {
   toStrictLoadState,
 } from '#shared/kube/index.ts'
 import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
-import { isLoading } from './inputs.ts'
 import { type AccessQueryInput, noSubjectMessage, resolveIdentity } from './queryInput.ts'
 
 export const flowControlGroup = 'flowcontrol.apiserver.k8s.io'

@@ -1,17 +1,17 @@
 import { ReviewCache } from '#main/cluster/api/index.ts'
 import { LiveView } from '#main/cluster/live/index.ts'
 import type { Impact, StreamSource } from '#shared/ipc/index.ts'
-import { getSourceWarnings, isEqual, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import {
+  getSourceWarnings,
+  isEqual,
+  isLoading,
+  type KubeObject,
+  parseApiVersion,
+  textAt,
+} from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { computeAccessEffects } from './changes.ts'
-import {
-  type AccessDependencies,
-  createAccessWorker,
-  isLoading,
-  RbacReader,
-  rbacGroup,
-  rbacKinds,
-} from './inputs.ts'
+import { type AccessDependencies, createAccessWorker, RbacReader, rbacGroup, rbacKinds } from './inputs.ts'
 import { getCurrentUser } from './queryInput.ts'
 
 const isRbac = (object: KubeObject | null): boolean =>

@@ -32,9 +32,6 @@ export const createAccessWorker = <Job, Result>(): CachingJobWorker<Job, Result>
     timeoutMs: 60_000,
   })
 
-export const isLoading = (loadStates: readonly SourceLoadState[]): boolean =>
-  loadStates.some(({ state }) => state === 'loading')
-
 export function malformedMessages({ malformed }: AccessModel): readonly string[] {
   return malformed.map(({ ref, field }) => `${rbacLabel(ref)}: ${field} is malformed.`)
 }

@@ -8,6 +8,7 @@ import type { RisksResult } from '#shared/ipc/index.ts'
 import {
   getListError,
   isEqual,
+  isLoading,
   itemsOf,
   parseMinorVersion,
   type SourceLoadState,
@@ -17,7 +18,7 @@ import {
 import { findBindingProblems } from '#shared/rbac/bindingChecks.ts'
 import type { EscalationPath, ServiceAccountUsages } from '#shared/rbac/escalation.ts'
 import type { ServiceAccountUsage } from '#shared/rbac/escalationRules.ts'
-import { createAccessWorker, isLoading, type Rbac } from './inputs.ts'
+import { createAccessWorker, type Rbac } from './inputs.ts'
 import { isSystemComponent } from './queryInput.ts'
 import type { EscalationJob } from './worker.ts'
 

@@ -1,14 +1,11 @@
 import type { ClusterCount, FindingsView, KubernetesReport } from '#shared/ipc/index.ts'
-import { getSourceGaps, type SourceLoadState } from '#shared/kube/index.ts'
+import { getSourceGaps, isLoading } from '#shared/kube/index.ts'
 import { toListEntries } from '#shared/policy/catalog/catalog.ts'
 import { computeCoverage } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogPolicy, CoverageState, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { areFindingsSettled, type ExtraFindings, mergeFindings } from '#shared/policy/findings/view.ts'
 
 export const loadingCount: ClusterCount = { count: null, gaps: [] }
-
-const isLoading = (sources: readonly SourceLoadState[]): boolean =>
-  sources.some(({ state }) => state === 'loading')
 
 /** Counts the findings that the Findings view lists. */
 export function countFindings(view: FindingsView, scan: ExtraFindings): ClusterCount {

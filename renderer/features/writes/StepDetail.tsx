@@ -8,7 +8,7 @@ import {
   compare,
   diffLines,
   diffTexts,
-  printYaml,
+  printForDiff,
   withoutServerFields,
   withoutServerMetadata,
 } from '#shared/diff/index.ts'
@@ -204,9 +204,6 @@ function useDiffRows(live: KubeObject | null, result: KubeObject | null) {
     if (live === null && result === null) return null
     if (live !== null && result !== null)
       return diffLines(compare(withoutServerMetadata(live), withoutServerMetadata(result)))
-    return diffTexts(toYaml(live), toYaml(result))
+    return diffTexts(printForDiff(live), printForDiff(result))
   }, [live, result])
 }
-
-const toYaml = (object: KubeObject | null): string =>
-  object === null ? '' : printYaml(withoutServerMetadata(object))

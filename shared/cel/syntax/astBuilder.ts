@@ -6,15 +6,9 @@ import {
   type Expr,
   type LiteralValue,
   type MapEntry,
+  type Span,
 } from './ast.ts'
 import { CelSyntaxError } from './issue.ts'
-
-/** A node's source range. `at` is the offset where its errors are reported. */
-export interface Span {
-  readonly offset: number
-  readonly start: number
-  readonly end: number
-}
 
 /** The recursion limit of the API server's parser. */
 export const maxDepth = 250

@@ -1,5 +1,4 @@
-import { type Expr, operators } from './ast.ts'
-import type { Span } from './astBuilder.ts'
+import { type Expr, operators, type Span } from './ast.ts'
 import { CelSyntaxError } from './issue.ts'
 import type { Token, TokenKind } from './lexer.ts'
 

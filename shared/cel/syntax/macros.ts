@@ -1,5 +1,5 @@
-import { accumulatorName, type Comprehension, type Expr, operators } from './ast.ts'
-import type { AstBuilder, Span } from './astBuilder.ts'
+import { accumulatorName, type Comprehension, type Expr, operators, type Span } from './ast.ts'
+import type { AstBuilder } from './astBuilder.ts'
 import { CelSyntaxError } from './issue.ts'
 
 /** A call of the form `target.name(args…)` or `name(args…)`. */

@@ -1,5 +1,5 @@
-import { type Entry, type Expr, type LiteralValue, type MapEntry, operators } from './ast.ts'
-import { AstBuilder, maxDepth, recursionLimitError, type Span } from './astBuilder.ts'
+import { type Entry, type Expr, type LiteralValue, type MapEntry, operators, type Span } from './ast.ts'
+import { AstBuilder, maxDepth, recursionLimitError } from './astBuilder.ts'
 import {
   additiveOperators,
   expectedArgument,
