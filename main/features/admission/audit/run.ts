@@ -214,7 +214,7 @@ export class AuditRun {
     if (!pod) return []
     const audit = (key: 'auditor' | 'engines', results: Results['native']): Results['native'] =>
       scenarios.map((scenario, index) =>
-        toWorkloadResult(scenario[key].audit(pod, info), toAuditedObject(workload), results[index]),
+        toWorkloadResult(scenario[key].audit(pod, info), toManifestRef(workload), results[index]),
       )
     return [{ native: audit('auditor', own.native), engines: audit('engines', own.engines) }]
   }
