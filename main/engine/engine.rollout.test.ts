@@ -4,13 +4,20 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { waitUntilReady } from '#main/cli/ready.ts'
+import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { deployment, nativeCase } from '#test/live/rollout/objects.ts'
 import { createEngine } from './engine.ts'
+
+const notAdmin = { name: 'not-admin', expression: "!('system:masters' in request.userInfo.groups)" }
+const exemptAdministrators = (object: KubeObject): KubeObject =>
+  object.kind === 'ValidatingAdmissionPolicy'
+    ? { ...object, spec: { ...fieldsOf(object.spec), matchConditions: [notAdmin] } }
+    : object
 
 test('saves an exception from a snapshot, and warns that the snapshot may be outdated', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'rollout-'))
   const file = join(folder, 'cluster.json')
-  const items = [...nativeCase.objects, deployment('shop', 'web')]
+  const items = [...nativeCase.objects.map(exemptAdministrators), deployment('shop', 'web')]
   writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
   const engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   try {
@@ -26,9 +33,10 @@ test('saves an exception from a snapshot, and warns that the snapshot may be out
     const { path } = await engine.handlers['rollout.save']({ ...request, folder }, signal)
     const { metadata, spec } = parse(readFileSync(path, 'utf8'))
     expect(Object.values(metadata.annotations)).toEqual(['Ticket 42'])
-    expect(spec.matchConditions[0].expression).toContain('owner.name == "web"')
-    const { namespaces } = await engine.handlers['rollout.readiness'](request, signal)
+    expect(spec.matchConditions[1].expression).toContain('owner.name == "web"')
+    const { namespaces, gaps } = await engine.handlers['rollout.readiness'](request, signal)
     expect(namespaces.filter(({ isPartial }) => !isPartial)).toEqual([])
+    expect(gaps).toContain('The policy depends on the user, and this check runs as an administrator.')
   } finally {
     await engine.close()
     rmSync(folder, { recursive: true })

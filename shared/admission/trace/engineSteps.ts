@@ -17,9 +17,10 @@ import type {
   EngineState,
 } from '#shared/admission/engines/model.ts'
 import { findGeneratedOrigin, hasGeneratedPrefix, toPolicyOrigin } from '#shared/admission/engines/origins.ts'
+import { createStubWebhooks, isStub } from '#shared/admission/engines/stubWebhooks.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type { StepOutcome, Trace, TraceStep, WebhookResponse } from '#shared/apiserver/request/types.ts'
-import { at, formatPointer, isEqual, type JsonObject } from '#shared/kube/index.ts'
+import { at, formatPointer, isEqual, itemsOf, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { findDecidingStep, formatOriginTitle } from './children.ts'
 import type { TraceRun } from './traceRun.ts'
@@ -44,6 +45,32 @@ function getEngineState(run: TraceRun): EngineState {
   return state
 }
 
+/** A snapshot of manifests can have an engine's policies without its installation. They are assumed to be enforced. */
+export function getAssumedWebhooks(run: TraceRun): readonly KubeObject[] {
+  const { assumeComplete, mayLackCrds } = run.cluster.servedApis
+  if (!(assumeComplete || mayLackCrds) || run.engines.offlineState) return []
+  const installed = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'].flatMap(kind =>
+    itemsOf(
+      run.clusterWithoutErrorLog.objects({
+        group: 'admissionregistration.k8s.io',
+        version: '',
+        kind,
+        namespace: '',
+        name: '',
+      }),
+    ),
+  )
+  const missing = getEngineState(run).installations.filter(
+    ({ engine, policies }) =>
+      policies.length > 0 && !installed.some(({ metadata }) => metadata.name.includes(engine)),
+  )
+  for (const { engine } of missing)
+    run.addAssumption(
+      `The snapshot has no webhooks of ${policyEngines[engine].name}. Its policies are assumed to apply to all requests that they match.`,
+    )
+  return createStubWebhooks(missing)
+}
+
 /** Returns null if real responses are used, or the webhook is not from an installed Kyverno or Gatekeeper. */
 export function predictWebhook(webhook: Webhook, run: TraceRun): Prediction | null {
   if (run.engines.hasRealResponses) return null
@@ -56,7 +83,7 @@ export function predictWebhook(webhook: Webhook, run: TraceRun): Prediction | nu
   const { offlineState, rego } = run.engines
   const select = (policy: EnginePolicy, check: EngineCheck): boolean =>
     policy.engine === engine &&
-    (offlineState ? check.webhook?.phase === webhook.phase : isServedBy(policy, check, webhook))
+    (isStub(webhook) ? check.webhook?.phase === webhook.phase : isServedBy(policy, check, webhook))
   const results = evaluateEngines(state, request, clusterWithoutErrorLog, {
     select,
     ...(rego && { rego }),
@@ -66,7 +93,7 @@ export function predictWebhook(webhook: Webhook, run: TraceRun): Prediction | nu
   const { verdict, denial, warnings } = predictEngineResponse(state, engine, results, request)
   const incompleteReason = offlineState ? null : explainIncomplete(webhook, engine, results, run)
   // Without a path, the rules are guessed from the webhook's name, so the response is unknown.
-  if (!offlineState && getWebhookPath(webhook) === '')
+  if (!isStub(webhook) && getWebhookPath(webhook) === '')
     return {
       response: null,
       children,

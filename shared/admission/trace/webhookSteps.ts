@@ -11,6 +11,7 @@ import { type WebhookPhase, webhookKind } from '#shared/admission/model/webhooks
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import { apiVersionOf, itemsOf } from '#shared/kube/index.ts'
+import { getAssumedWebhooks } from './engineSteps.ts'
 import { describeMismatch, qualifyMismatch, type StepDetails, type TraceRun } from './traceRun.ts'
 
 /** All webhooks of a phase in calling order: by name of the configuration, then by position. */
@@ -22,7 +23,7 @@ export function listWebhooks(phase: WebhookPhase, run: TraceRun): readonly Compi
     namespace: '',
     name: '',
   })
-  return [...itemsOf(list)]
+  return [...itemsOf(list), ...getAssumedWebhooks(run).filter(({ kind }) => kind === webhookKind(phase))]
     .map(object => run.policyCache.webhooks(object, run.cluster.minor))
     .sort((a, b) => compareUtf8(configNameOf(a), configNameOf(b)))
     .flat()

@@ -58,6 +58,7 @@ export function createGatekeeperRollout(target: RolloutPolicy, source: EngineObj
     )
   return {
     names: [original, ...copies].map(({ metadata }) => metadata.name),
+    spec: template.spec,
     setAction: action => [...setCopies(copies, action), ...pair.setAction(action)],
     denyIn: names => [
       ...pair.denyIn(names.filter(item => !findCopy(item))),

@@ -37,6 +37,7 @@ export function createCelRollout({ kind, ...target }: RolloutPolicy, source: Eng
     })
   return {
     names,
+    spec: pair.original.spec,
     setAction: action => [...pair.setAction(action), ...(pair.copy === null ? [] : updateExceptions([]))],
     denyIn: namespaces => {
       const changes = pair.denyIn(namespaces)

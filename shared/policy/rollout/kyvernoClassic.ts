@@ -27,6 +27,7 @@ export function createClassicRollout(target: RolloutPolicy, source: EngineObject
   )
   return {
     names: [name],
+    spec: policy.spec,
     setAction: action =>
       toChanges(
         policy,

@@ -46,6 +46,7 @@ export function createNativeRollout({ kind, name }: RolloutPolicy, source: Engin
   }
   return {
     names: [name],
+    spec: policy.spec,
     setAction: action => pairs.flatMap(pair => pair.setAction(action)),
     denyIn: names => pairs.flatMap(pair => pair.denyIn(filterSelected(pair.original, names))),
     exempt: exemption => ({ changes: toChanges(policy, withReason(exclude(policy, exemption), exemption)) }),

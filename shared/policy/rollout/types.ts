@@ -49,6 +49,8 @@ export interface RolloutChange {
 export interface Rollout {
   /** The name of the policy or constraint, then the names of its copies. */
   readonly names: readonly string[]
+  /** The spec that contains the policy's rules. */
+  readonly spec?: unknown
   /** Sets the action everywhere: also in future namespaces, and for cluster-scoped objects. */
   setAction(action: Action): Changes
   denyIn(namespaces: readonly string[]): Changes

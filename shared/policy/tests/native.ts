@@ -2,13 +2,17 @@
 
 import { collectPendingQueries, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EngineState, RegoQuery } from '#shared/admission/engines/model.ts'
+import {
+  createStubWebhooks,
+  isEngineConfiguration,
+  isStubWebhook,
+} from '#shared/admission/engines/stubWebhooks.ts'
 import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { readPolicy } from '#shared/admission/model/policies.ts'
 import { flattenSteps } from '#shared/admission/trace/children.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { identityOf, isMapping, type KubeObject } from '#shared/kube/index.ts'
-import { isStubWebhook, withStubWebhooks } from './engineWebhooks.ts'
 import {
   type CaseResult,
   failed,
@@ -72,7 +76,10 @@ export function readNativeSuite(root: SuiteNode, source: SuiteSource): Suite {
     engineState,
     validations,
     hasPolicies,
-    objects: withStubWebhooks(suiteObjects, engineState),
+    objects: [
+      ...suiteObjects.filter(object => !isEngineConfiguration(object)),
+      ...createStubWebhooks(engineState.installations),
+    ],
     policyCache: new PolicyCache(),
   }
   return {

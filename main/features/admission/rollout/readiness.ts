@@ -15,6 +15,10 @@ import { toEngineObjects } from '../engines.ts'
 import { OwnerIndex } from '../owners.ts'
 import { readLoaded } from './read.ts'
 
+/** How CEL, Rego and Kyverno's rules refer to the user of a request. */
+const userPattern =
+  /\buserInfo\b|\bauthorizer\b|"(subjects|roles|clusterRoles)":\[|request\.(roles|clusterRoles)|\{\{ ?serviceAccountName/
+
 type NamespaceState = Pick<NamespaceReadiness, 'name' | 'state'>
 
 /** A namespace is ready if the review of enforcing the policy everywhere would find nothing in it. */
@@ -23,13 +27,13 @@ export async function checkReadiness(
   { context, policy }: Omit<RolloutRequest, 'change'>,
   signal: AbortSignal,
 ): Promise<Readiness> {
-  const { names, changes, states } = await readLoaded(deps, { context, signal }, sources => {
-    const { names, setAction } = createRollout(policy, toEngineObjects(sources))
+  const { names, spec, changes, states } = await readLoaded(deps, { context, signal }, sources => {
+    const { names, spec = {}, setAction } = createRollout(policy, toEngineObjects(sources))
     const changes = setAction('Deny').map(({ before, after }) => ({
       before,
       after: after && stripServerMetadata(after),
     }))
-    return { names, changes, states: readStates(policy, names, deps.sourcesFor(context, sources)) }
+    return { names, spec, changes, states: readStates(policy, names, deps.sourcesFor(context, sources)) }
   })
   const api = deps.contexts.get(context)
   const owners = new OwnerIndex({ ...deps, api })
@@ -42,6 +46,8 @@ export async function checkReadiness(
     const gaps = [...audit.getCaveats().gaps, ...(audit.view().engines?.gaps ?? [])]
     if (states.length === 0 && resources.some(info => info.namespaced))
       gaps.push('The policy applies to no namespace that you can list.')
+    if (userPattern.test(JSON.stringify(spec)))
+      gaps.push('The policy depends on the user, and this check runs as an administrator.')
     if (skipsSecrets) gaps.push('The policy matches Secrets, which this check does not read.')
     if (resources.length === 0 && changes.length > 0) gaps.push('The policy matches no objects to audit.')
     return toReadiness(states, impact, gaps)

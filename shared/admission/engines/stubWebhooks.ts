@@ -1,13 +1,16 @@
 /**
- * Policy tests run Kyverno and Gatekeeper policies behind stub webhooks, so that they run in the real
- * admission order. Each pair is a configuration name and a webhook name.
+ * Policy tests and manifests have no Kyverno or Gatekeeper installation. Their policies run behind stub webhooks, so
+ * that they run in the real admission order.
  */
 
-import { findWebhookEngine } from '#shared/admission/engines/engine.ts'
-import type { EngineState } from '#shared/admission/engines/model.ts'
-import { readWebhooks } from '#shared/admission/model/webhooks.ts'
+import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
+import { findWebhookEngine } from './engine.ts'
+import type { Installation } from './model.ts'
 
+const stubUrl = 'https://policy-engine.invalid'
+
+/** Each pair is a configuration name and a webhook name. */
 const stubWebhooks = {
   kyverno: {
     mutating: ['kyverno-resource-mutating-webhook-cfg', 'mutate.kyverno.svc'],
@@ -24,13 +27,15 @@ export const isStubWebhook = (configuration: string): boolean =>
     [mutating[0], validating[0]].some(name => name === configuration),
   )
 
-const isEngineConfiguration = (object: KubeObject): boolean =>
+export const isStub = ({ client }: Webhook): boolean => client.type === 'url' && client.url === stubUrl
+
+export const isEngineConfiguration = (object: KubeObject): boolean =>
   object.kind.endsWith('WebhookConfiguration') &&
   readWebhooks(object).some(webhook => findWebhookEngine(webhook) !== null)
 
-/** Replaces the Kyverno and Gatekeeper webhook configurations with stubs. */
-export function withStubWebhooks(objects: readonly KubeObject[], state: EngineState): readonly KubeObject[] {
-  const configurations = state.installations.flatMap(({ engine, policies }) =>
+/** The webhook configurations that the policies of these engines need. */
+export function createStubWebhooks(installations: readonly Installation[]): readonly KubeObject[] {
+  return installations.flatMap(({ engine, policies }) =>
     (['mutating', 'validating'] as const)
       .filter(phase => policies.some(({ checks }) => checks.some(({ webhook }) => webhook?.phase === phase)))
       .map(phase => ({
@@ -40,7 +45,7 @@ export function withStubWebhooks(objects: readonly KubeObject[], state: EngineSt
         webhooks: [
           {
             name: stubWebhooks[engine][phase][1],
-            clientConfig: { url: 'https://policy-test.invalid' },
+            clientConfig: { url: stubUrl },
             sideEffects: 'None',
             admissionReviewVersions: ['v1'],
             rules: [
@@ -55,5 +60,4 @@ export function withStubWebhooks(objects: readonly KubeObject[], state: EngineSt
         ],
       })),
   )
-  return [...objects.filter(object => !isEngineConfiguration(object)), ...configurations]
 }
