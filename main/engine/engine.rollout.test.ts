@@ -17,7 +17,7 @@ const exemptAdministrators = (object: KubeObject): KubeObject =>
 test('saves an exception from a snapshot, and warns that the snapshot may be outdated', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'rollout-'))
   const file = join(folder, 'cluster.json')
-  const items = [...nativeCase.objects.map(exemptAdministrators), deployment('shop', 'web')]
+  const items = [...(nativeCase.objects as KubeObject[]).map(exemptAdministrators), deployment('shop', 'web')]
   writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
   const engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   try {
