@@ -33,6 +33,7 @@ test.each<[string, string, string, string, string[]?]>([
   ['denied', 'an exec by a Pod/exec rule', exec, 'install subresource'],
   ['denied', 'a policy in manifests without Kyverno’s webhooks', 'configmap', 'require-team'],
   ['allowed', 'another kind in the same manifests', 'deployment', 'require-team'],
+  ['denied', 'an action override without criteria', 'configmap', 'install override'],
   ['allowed', 'a Deployment by a Pod/exec rule', 'deployment', 'install subresource'],
   ['denied', 'an exception without --exceptionNamespace', 'configmap', 'install require-team exception-flag'],
   [
