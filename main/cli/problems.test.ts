@@ -37,3 +37,15 @@ it.each([
 ])('exits with %d for a snapshot without problems and the flags %j', async (code, flags) => {
   expect(await runProblems('policy-parameter.yaml', ...flags)).toMatchObject({ code })
 })
+
+it('exits with 2 for a namespace that does not exist', async () => {
+  expect(await runProblems('adapter-outage.yaml', '--assume-complete', '-n', 'nope')).toMatchObject({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringContaining('Namespace not found: “nope”.'),
+  })
+})
+
+it('accepts a namespace if Namespaces cannot be read', async () => {
+  expect(await runProblems('policy-parameter.yaml', '-n', 'nope')).toMatchObject({ code: 3 })
+})

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { ObservedCalls } from '#main/features/admission/index.ts'
+import { findMissingNamespaces, ObservedCalls } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { affectsNamespace, type ClusterProblem, type ClusterProblems } from '#shared/ipc/index.ts'
@@ -58,6 +58,8 @@ async function printProblems(
   source: OpenedSource,
   { namespace, output, testWebhooks }: ProblemsOptions,
 ): Promise<0 | 1 | 3> {
+  const [missing] = await findMissingNamespaces(source.api, namespace ? [namespace] : [], source.signal)
+  if (missing) throw new UsageError(`Namespace not found: “${missing}”. Check the spelling.`)
   const result = await (testWebhooks ? readAfterWebhookTests(source) : readProblems(source))
   const problems = result.problems.filter(problem => !namespace || affectsNamespace(problem, namespace))
   const incomplete = [

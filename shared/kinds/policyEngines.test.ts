@@ -25,6 +25,27 @@ it.each([
   expect(healthOf(object(apiVersion, kind, { status })).state).toBe(state)
 })
 
+const regoOnly = {
+  constraintUID: 'u',
+  enforcementPointsStatus: [
+    { enforcementPoint: 'vap.k8s.io', state: 'error', message: 'K8sNativeValidation engine is missing' },
+  ],
+}
+
+it.each([
+  [{ enforced: true }, 'healthy'],
+  [{}, 'degraded'],
+  [{ enforced: false }, 'degraded'],
+  [{ enforced: true, errors: [{ message: 'bad' }] }, 'degraded'],
+])('rates a Rego-only constraint and its ConstraintPodStatus with %j as %s', (fields, state) => {
+  const status = { ...regoOnly, ...fields }
+  const objects = [
+    object('status.gatekeeper.sh/v1beta1', 'ConstraintPodStatus', { status }),
+    object('constraints.gatekeeper.sh/v1beta1', 'Labels', { status: { byPod: [status] } }),
+  ]
+  expect(objects.map(item => healthOf(item).state)).toEqual([state, state])
+})
+
 it('relates constraints to templates and exceptions to policies', () => {
   const targets = [
     object('constraints.gatekeeper.sh/v1beta1', 'Labels', {}),

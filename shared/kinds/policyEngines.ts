@@ -28,11 +28,15 @@ function kyvernoHealth(policy: KubeObject): Health {
     : withDetails(health('degraded', 'NotReady'), failedCondition, status)
 }
 
-function gatekeeperHealth(object: KubeObject): Health {
-  const podStatuses = listAt(object, 'status', 'byPod')
+/** Gatekeeper omits `enforced` if it is false. The status of a template never has the field. */
+const isUnenforced = (podStatus: unknown): boolean =>
+  at(podStatus, 'constraintUID') ? at(podStatus, 'enforced') !== true : at(podStatus, 'enforced') === false
+
+/** Ignores `enforcementPointsStatus`, where every constraint without CEL has an error for `vap.k8s.io`. */
+function gatekeeperHealth(object: KubeObject, podStatuses = listAt(object, 'status', 'byPod')): Health {
   const [error] = podStatuses.flatMap(pod => listAt(pod, 'errors'))
   const created = at(object, 'status', 'created')
-  if (error !== undefined || created === false || podStatuses.some(pod => at(pod, 'enforced') === false))
+  if (error !== undefined || created === false || podStatuses.some(isUnenforced))
     return withDetails(health('degraded', 'NotReady'), error)
   return created === true || podStatuses.length > 0 ? health('healthy', 'Ready') : health(null)
 }
@@ -102,6 +106,10 @@ export const policyEngineEntries: Readonly<Record<string, KindEntry>> = {
   'templates.gatekeeper.sh/ConstraintTemplate': {
     health: gatekeeperHealth,
     owns: kindsIn('admissionregistration.k8s.io', 'ValidatingAdmissionPolicy'),
+  },
+  'status.gatekeeper.sh/ConstraintPodStatus': {
+    health: object => gatekeeperHealth(object, at(object, 'status', 'constraintUID') ? [object.status] : []),
+    owns: [],
   },
   ...Object.fromEntries(
     ['Assign', 'AssignMetadata', 'AssignImage', 'ModifySet'].map(kind => [

@@ -68,7 +68,7 @@ describe('GitHub annotations', () => {
     const position = { file: 'a,b:c%.yaml', line: 2 }
     const results = [result({ position, rule: 'x,line=9::', message: '100%\r\n::add-mask::x\u001b' })]
     expect(formatAnnotations(report({ results })).split('\n')).toEqual([
-      '::notice title=Gatehouse::Checked · Denied: 1',
+      '::notice title=Gatehouse::Checked · 1 result (Denied: 1)',
       '::error file=a%2Cb%3Ac%25.yaml,line=2,title=Denied%3A x%2Cline=9%3A%3A::Deployment shop/web: 100%25%0D%0A::add-mask::x⟨U+001B⟩',
       '',
     ])
@@ -78,7 +78,7 @@ describe('GitHub annotations', () => {
     const results = [result({ level: 'note', label: 'Unknown' }), result()]
     const lines = formatAnnotations(report({ results, gaps: ['g'], skipped: ['s'], assumptions: ['a'] }))
     expect(lines.trimEnd().split('\n')).toEqual([
-      '::notice title=Gatehouse::Checked · Denied: 1 · Unknown: 1 · Incomplete · Some checks skipped%0Aa',
+      '::notice title=Gatehouse::Checked · 2 results (Denied: 1, Unknown: 1) · Incomplete · Some checks skipped%0Aa',
       '::warning title=Incomplete::g',
       '::error title=Denied%3A limits::Deployment shop/web: too many',
       '::notice title=Unknown%3A limits::Deployment shop/web: too many',
@@ -96,6 +96,12 @@ describe('Markdown', () => {
     expect(markdown.split('\\<img src=x\\> \\| \\[a\\](b) \\# c')).toHaveLength(8)
   })
 
+  it('folds assumptions, but not gaps', () => {
+    expect(formatResultsMarkdown(report({ gaps: ['g'], assumptions: ['a'] }))).toContain(
+      '**Incomplete**\n\n- g\n\n<details><summary>Assumptions</summary>\n\n- a\n\n</details>\n',
+    )
+  })
+
   it('fits into a comment, and still counts what it leaves out', () => {
     const texts = Array.from({ length: 300 }, () => '*'.repeat(2000))
     const results = [
@@ -106,7 +112,7 @@ describe('Markdown', () => {
       report({ results, gaps: texts, skipped: texts, assumptions: texts }),
     )
     expect(markdown.length).toBeLessThan(65_536)
-    expect(markdown).toMatch(/^### Checked · Denied: 300 · Unknown: 1 · Incomplete/)
+    expect(markdown).toMatch(/^### Checked · 301 results \(Denied: 300, Unknown: 1\) · Incomplete/)
     const shownCount = markdown.match(/^\| Denied/gm)?.length ?? 0
     expect(markdown).toContain(`\n\n${301 - shownCount} more lines not shown.`)
   })

@@ -1,5 +1,6 @@
 /** The results of a check, in a form that the SARIF, Markdown and GitHub writers share. */
 import type { ManifestRef } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 
 /** Most severe first. */
 export const resultLevels = ['error', 'warning', 'note'] as const
@@ -55,8 +56,10 @@ export function formatResultObject({ kind, namespace, name }: Omit<ResultObject,
 export function summarize(report: CheckReport): CheckReport {
   const results = resultLevels.flatMap(level => report.results.filter(result => result.level === level))
   const parts = [report.summary]
-  for (const [label, { length }] of Map.groupBy(results, ({ label }) => label))
-    parts.push(`${label}: ${length}`)
+  const counts = [...Map.groupBy(results, ({ label }) => label)].map(
+    ([key, list]) => `${key}: ${list.length}`,
+  )
+  if (results.length > 0) parts.push(`${pluralize(results.length, 'result')} (${counts.join(', ')})`)
   if (report.gaps.length > 0) parts.push('Incomplete')
   if (report.skipped.length > 0) parts.push('Some checks skipped')
   return { ...report, results, summary: parts.join(' · ') }

@@ -6,6 +6,7 @@ import { type CheckReport, type CheckResult, formatResultObject, summarize } fro
 const maxTableLength = 45_000
 const maxListLength = 6000
 const maxTextLength = 1000
+const foldedTitle = '<details><summary>Assumptions</summary>'
 const header = ['Result', 'Object', 'Rule', 'Message', 'File']
 
 /** Formats a report for a job summary or a pull request comment. */
@@ -14,10 +15,10 @@ export function formatResultsMarkdown(report: CheckReport): string {
   const table = markdownTable([header, ...results.map(toRow)]).trimEnd()
   const blocks = [
     `### ${escapeMarkdown(summary)}`,
-    formatList('Incomplete', gaps),
+    formatList('**Incomplete**', gaps),
     results.length === 0 ? '' : limitLines(table, maxTableLength),
-    formatList('Not checked', skipped),
-    formatList('Assumptions', assumptions),
+    formatList('**Not checked**', skipped),
+    assumptions.length === 0 ? '' : `${formatList(foldedTitle, assumptions)}\n\n</details>`,
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
 }
@@ -29,7 +30,7 @@ function toRow({ label, rule, message, object, position }: CheckResult): readonl
 
 function formatList(title: string, texts: readonly string[]): string {
   const items = texts.map(text => `- ${escapeMarkdown(truncate(text, maxTextLength))}`)
-  return items.length === 0 ? '' : limitLines([`**${title}**`, '', ...items].join('\n'), maxListLength)
+  return items.length === 0 ? '' : limitLines([title, '', ...items].join('\n'), maxListLength)
 }
 
 /** Keeps the whole lines that fit, and says how many do not. */

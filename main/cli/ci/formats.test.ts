@@ -131,7 +131,7 @@ describe('trace', () => {
     const print = (format: string) => run(`trace -f unknown.yaml ${complete} -o ${format}`)
     expect(await print('markdown')).toMatchObject({
       code: 3,
-      stdout: expect.stringContaining('0 of 1 request allowed · Unknown: 1'),
+      stdout: expect.stringContaining('0 of 1 request allowed · 1 result (Unknown: 1)'),
     })
     expect((await print('github')).stdout).toMatch(
       /^::warning file=unknown.yaml,line=2,title=Unknown.*remote.example.com/m,

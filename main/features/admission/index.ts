@@ -44,7 +44,7 @@ import { violationHandlers } from './violations/index.ts'
 import { readBackendHealth, readWebhooks } from './webhooks.ts'
 
 export { AuditSession } from './audit/auditSession.ts'
-export { notFoundReason } from './audit/validateRequest.ts'
+export { findMissingNamespaces, notFoundReason } from './audit/validateRequest.ts'
 export { createAdmissionImpact } from './impact/index.ts'
 export { OwnerIndex } from './owners.ts'
 export { createRolloutHandlers } from './rollout/index.ts'

@@ -179,7 +179,8 @@ function explainSlowStart(
   const workloadLabel = `${workload.kind.kind} ${workload.name}`
   if (warning === null)
     return createExplanation('start', workload, {
-      title: `Pods of ${workloadLabel} have not started`,
+      title:
+        workload === pod ? `${workloadLabel} has not started` : `Pods of ${workloadLabel} have not started`,
       detail: symptom.message,
       since,
       state: 'progressing',
