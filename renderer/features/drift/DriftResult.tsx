@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import {
-  Banner,
   Button,
   EmptyState,
   NoMatches,
@@ -8,6 +7,7 @@ import {
   Select,
   StatusIcon,
 } from '#renderer/components/ui/index.ts'
+import { GapList } from '#renderer/components/view/GapList.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
@@ -83,20 +83,10 @@ function Gaps({ gaps }: { readonly gaps: DriftMatrix['incomplete'] }): ReactNode
   const lines = [...new Set(gaps.map(({ context, message }) => `${getLabel(context)}: ${message}`))]
   if (lines.length === 0) return null
   const clusterCount = new Set(gaps.map(({ context }) => context)).size
+  const summary = `Incomplete: some objects in ${pluralize(clusterCount, 'cluster')} could not be read`
   return (
     <ScrollGroup className="notice-list" aria-label="Not compared">
-      <Banner tone="unknown">
-        {lines.length === 1 ? (
-          `Incomplete. ${lines[0]}`
-        ) : (
-          <details>
-            <summary>{`Incomplete: some objects in ${pluralize(clusterCount, 'cluster')} could not be read`}</summary>
-            {lines.map(line => (
-              <p key={line}>{line}</p>
-            ))}
-          </details>
-        )}
-      </Banner>
+      <GapList summary={summary} lines={lines} />
     </ScrollGroup>
   )
 }

@@ -10,6 +10,7 @@ import {
   type ImpactObject,
   isCrdUpdate,
   type Plan,
+  type PlanStep,
 } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -33,6 +34,10 @@ const maxVisibleCauses = 3
 const maxVisibleLines = 4
 const maxVisibleExamples = 4
 
+/** Other steps rarely have an impact check, so announcing one before the engine responds would flicker. */
+const isPolicyStep = ({ ref }: PlanStep): boolean =>
+  /^admissionregistration\.k8s\.io$|kyverno\.io$|gatekeeper\.sh$/.test(ref?.resource.group ?? '')
+
 /** Shows a plan's predicted impact on other objects. Renders nothing if no check applies. */
 export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): ReactNode {
   // Snapshots and read-only contexts reject every step, but the impact can still be predicted.
@@ -49,11 +54,12 @@ export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): 
   )
   // The plan is gone once it is applied.
   if (error?.reason === 'NoPlan') return null
-  if (error !== null)
+  const isPending = indexes.length > 0 && (value === null || value.state === 'pending')
+  if (error !== null || (isPending && plan.steps.some(isPolicyStep)))
     return (
       <section className={styles.impact} aria-label="Impact">
-        <Row tone="unknown" headline="Impact unknown">
-          {error.message}
+        <Row tone="unknown" headline={error ? 'Impact unknown' : 'Checking impact…'}>
+          {error?.message}
         </Row>
       </section>
     )

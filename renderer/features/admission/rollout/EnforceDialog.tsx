@@ -9,6 +9,7 @@ import {
   ScrollRegion,
   SearchSelect,
 } from '#renderer/components/ui/index.ts'
+import { GapList } from '#renderer/components/view/GapList.tsx'
 import { Status } from '#renderer/components/view/Status.tsx'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import type { NamespaceReadiness, RolloutRequest } from '#shared/ipc/index.ts'
@@ -54,12 +55,14 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
     { title: 'Now', cell: ({ state }: NamespaceReadiness) => state && coverageLabels[state] },
     { title: 'Existing objects', cell: renderStatus },
   ]
-  const notice = error?.message ?? (isLoading ? 'Auditing…' : value?.gaps.slice(0, 3).join(' '))
+  const notice = error?.message ?? (isLoading && 'Auditing…')
+  const gaps = value?.gaps ?? []
   return (
     <ChangeDialog title={`Enforce ${policy?.constraint ?? policy?.name ?? 'a policy'}`} request={request}>
       {policy === undefined && <PolicySelect context={context} />}
       <RadioGroup label="Action" options={modes} value={mode} onChange={setMode} />
       {notice && <Banner tone="unknown">{notice}</Banner>}
+      <GapList summary={`Incomplete: ${pluralize(gaps.length, 'reason')}`} lines={gaps} isOpen />
       <div className="row" hidden={mode !== 'selected' || rows.length === 0}>
         <span className="hint-text grow">{`${namespaces.length} of ${rows.filter(row => row.name).length} selected`}</span>
         <Button onPress={() => setSelection(ready)}>Select ready</Button>
@@ -87,7 +90,11 @@ function PolicySelect({ context }: EnforceDialogProps): ReactNode {
   const entries = policies
     .filter(({ kind, bindings }) => hasRollout(kind) && bindings.length > 0)
     .flatMap(toListEntries)
-  const options = entries.map(({ key, name, policy }) => ({ id: key, label: name, detail: policy.kind }))
+  const options = entries.map(({ key, name, policy, constraint }) => ({
+    id: key,
+    label: name,
+    detail: constraint?.caption ?? policy.kind,
+  }))
   const select = (id: string): void => {
     const entry = entries.find(({ key }) => key === id)
     if (entry)
