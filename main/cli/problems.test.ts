@@ -46,6 +46,6 @@ it('exits with 2 for a namespace that does not exist', async () => {
   })
 })
 
-it('accepts a namespace if Namespaces cannot be read', async () => {
+it('accepts any namespace in a partial snapshot', async () => {
   expect(await runProblems('policy-parameter.yaml', '-n', 'nope')).toMatchObject({ code: 3 })
 })

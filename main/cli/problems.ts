@@ -58,8 +58,6 @@ async function printProblems(
   source: OpenedSource,
   { namespace, output, testWebhooks }: ProblemsOptions,
 ): Promise<0 | 1 | 3> {
-  const [missing] = await findMissingNamespaces(source.api, namespace ? [namespace] : [], source.signal)
-  if (missing) throw new UsageError(`Namespace not found: “${missing}”. Check the spelling.`)
   const result = await (testWebhooks ? readAfterWebhookTests(source) : readProblems(source))
   const problems = result.problems.filter(problem => !namespace || affectsNamespace(problem, namespace))
   const incomplete = [
@@ -67,6 +65,11 @@ async function printProblems(
     ...(result.complete ? [] : ['Timed out before all checks finished.']),
     ...(result.staleSince === null ? [] : ['A watch was interrupted, so some objects may be out of date.']),
   ]
+  // A partial snapshot cannot show that a namespace does not exist.
+  const names =
+    namespace && (source.entry.origin !== 'snapshot' || incomplete.length === 0) ? [namespace] : []
+  const [missing] = await findMissingNamespaces(source.api, names, source.signal)
+  if (missing) throw new UsageError(`Namespace not found: “${missing}”. Check the spelling.`)
   const items = problems.map(problem => problemToJson(source.api, problem))
   const summary = `${problems.length === 0 ? 'No problems found' : pluralize(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
   console.log(

@@ -90,11 +90,9 @@ function PolicySelect({ context }: EnforceDialogProps): ReactNode {
   const entries = policies
     .filter(({ kind, bindings }) => hasRollout(kind) && bindings.length > 0)
     .flatMap(toListEntries)
-  const options = entries.map(({ key, name, policy, constraint }) => ({
-    id: key,
-    label: name,
-    detail: constraint?.caption ?? policy.kind,
-  }))
+  const options = entries.map(({ key, name, policy, constraint }) => {
+    return { id: key, label: name, detail: constraint?.caption ?? policy.kind }
+  })
   const select = (id: string): void => {
     const entry = entries.find(({ key }) => key === id)
     if (entry)
