@@ -56,9 +56,8 @@ export function formatResultObject({ kind, namespace, name }: Omit<ResultObject,
 export function summarize(report: CheckReport): CheckReport {
   const results = resultLevels.flatMap(level => report.results.filter(result => result.level === level))
   const parts = [report.summary]
-  const counts = [...Map.groupBy(results, ({ label }) => label)].map(
-    ([key, list]) => `${key}: ${list.length}`,
-  )
+  const byLabel = Map.groupBy(results, ({ label }) => label)
+  const counts = [...byLabel].map(([label, { length }]) => `${label}: ${length}`)
   if (results.length > 0) parts.push(`${pluralize(results.length, 'result')} (${counts.join(', ')})`)
   if (report.gaps.length > 0) parts.push('Incomplete')
   if (report.skipped.length > 0) parts.push('Some checks skipped')
