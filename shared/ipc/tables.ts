@@ -189,6 +189,3 @@ export const tables = {
     z.strictObject({ context: contextId, checks: z.array(accessCheckSchema).max(40) }),
   ),
 }
-
-/** Strips spaces and punctuation, so that `Nominated Node` can be typed as `nominatednode`. */
-export const columnKey = (name: string): string => name.toLowerCase().replace(/[^a-z0-9%]/g, '')
