@@ -136,10 +136,18 @@ const getLabelImpact = (name: string, key: string, value: string | null) =>
   getOperationImpact({ type: 'labels', changes: { [key]: value } }, ref('', 'namespaces', name))
 const headlines = ({ effects }: Impact) => effects.map(({ headline }) => headline)
 
-it('notes that a Pod rule may affect workloads that currently have no Pods', async () => {
+it('evaluates a Pod rule on the next Pod of a workload that has no Pods', async () => {
   const matchConstraints = { resourceRules: [{ ...rule, apiGroups: [''], resources: ['pods'] }] }
-  const { gaps } = await getApplyImpact(policy('pods', 'true', { matchConstraints }), binding('pods', 'Deny'))
-  expect(gaps).toEqual([expect.stringContaining('Workloads that have no Pods now')])
+  const create = ['create', 'cronjob', 'nightly', '-n', 'one', '--image=busybox', '--schedule=0 3 1 1 *']
+  expect((await cluster.kubectl(create)).code).toBe(0)
+  try {
+    const noBusybox = policy('pods', "object.spec.containers[0].image != 'busybox'", { matchConstraints })
+    const impact = await getApplyImpact(noBusybox, binding('pods', 'Deny'))
+    expect(impact.gaps).toEqual([])
+    expect(headlines(impact)).toContain('Would deny new Pods of 1 existing CronJob')
+  } finally {
+    await cluster.kubectl(['delete', 'cronjob', 'nightly', '-n', 'one'])
+  }
 })
 
 it('shows that a policy with a misspelled field denies every matched object', async () => {
