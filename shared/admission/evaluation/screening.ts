@@ -13,13 +13,12 @@ export type PassedValidations = Map<string, number>
 const validationKeys = new WeakMap<CompiledPolicy, readonly string[]>()
 
 /** Validations with the same key have the same result for the same input, in any policy or binding. */
-function getValidationKeys({ policy }: CompiledPolicy): readonly string[] {
-  return policy.validations.map(({ expression }) =>
-    JSON.stringify([
-      expression,
-      policy.paramKind !== null,
-      expression.includes('variables') && policy.variables,
-    ]),
+function getValidationKeys(compiled: CompiledPolicy): readonly string[] {
+  const { validations, paramKind, variables } = compiled.policy
+  return getOrCreate(validationKeys, compiled, () =>
+    validations.map(({ expression }) =>
+      JSON.stringify([expression, paramKind !== null, expression.includes('variables') && variables]),
+    ),
   )
 }
 
@@ -43,11 +42,12 @@ export function screenValidatingPolicy(
   }
   const { input, variables, isCanceled } = context
   const budget = costBudgets.validations
-  const keys = getOrCreate(validationKeys, compiled, () => getValidationKeys(compiled))
+  const keys = getValidationKeys(compiled)
   let group: EvaluationGroup | undefined
   let reusedCost = 0
-  for (const [index, expression] of expressions.validations.entries()) {
-    const key = keys[index] ?? ''
+  let index = 0
+  for (const expression of expressions.validations) {
+    const key = keys[index++] ?? ''
     const cost = passed.get(key)
     reusedCost += cost ?? 0
     if (cost !== undefined) continue
@@ -59,5 +59,6 @@ export function screenValidatingPolicy(
   }
   const remainingBudget = (group?.remainingBudget ?? budget) - reusedCost
   if (remainingBudget < 0) return null
+  if (!expressions.messageExpressions.some(Boolean)) return 'passed'
   return evaluateMessages(expressions, context, remainingBudget).budgetError === '' ? 'passed' : null
 }

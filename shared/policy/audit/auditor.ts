@@ -1,5 +1,5 @@
 import type { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
-import { evaluateValidatingPolicy } from '#shared/admission/evaluation/decisions.ts'
+import { evaluateValidatingPolicy, type PolicyDecision } from '#shared/admission/evaluation/decisions.ts'
 import { type EvaluationContext, noVariables } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
@@ -133,7 +133,7 @@ export class Auditor {
       const { invocation } = item
       const context = invocation.isEquivalent ? createContext(invocation) : getRequestContext()
       results.evaluations++
-      results.findings.push(...getValidationFindings(invocation, context, object, results.coverage))
+      addValidationResults(invocation, context, object, results)
     }
   }
 
@@ -251,52 +251,67 @@ function getMatchFindings(
   ]
 }
 
-/** @param requestContext null if the object's namespace does not exist */
-function getValidationFindings(
-  { policy: compiled, binding, param }: Invocation,
-  requestContext: ObjectContext | null,
+/** @param objectContext null if the object's namespace does not exist */
+function addValidationResults(
+  invocation: Invocation,
+  objectContext: ObjectContext | null,
   object: KubeObject,
-  coverage: Coverage[],
-): readonly AuditFinding[] {
-  const { kind } = policyStepLabels.validating
-  const { name: policy, failurePolicy } = compiled.policy
-  const toFinding = (effect: AuditEffect, message: string, field?: string): AuditFinding => ({
-    kind,
-    policy,
+  { findings, coverage }: MutableAuditResult,
+): void {
+  if (objectContext === null) {
+    findings.push(
+      toFinding(invocation, object, { effect: 'unknown', message: 'The object’s namespace does not exist.' }),
+    )
+    return
+  }
+  const { policy: compiled, binding, param } = invocation
+  const { unknownVariables, isCanceled, passed } = objectContext
+  const input = param.object === null ? objectContext.input : { ...objectContext.input, params: param.object }
+  const { variables } = compiled.expressions()
+  const context = { input, unknownVariables, variables, isCanceled, omitValues: true }
+  const screening = screenValidatingPolicy(compiled, context, param.object === null ? passed : new Map())
+  const decision = screening === null ? evaluateValidatingPolicy(compiled, context) : null
+  if (screening === 'skipped' || decision?.conditions.type === 'false') return
+  coverage.push({
+    kind: policyStepLabels.validating.kind,
+    policy: compiled.policy.name,
+    operation: input.request.operation,
+    isEnforced: toEffect(binding.validationActions) === 'denied',
+  })
+  if (decision === null) return
+  for (const result of getResults(invocation, decision)) findings.push(toFinding(invocation, object, result))
+}
+
+type Result = Pick<AuditFinding, 'effect' | 'message' | 'field'>
+
+function toFinding({ policy, binding, param }: Invocation, object: KubeObject, result: Result): AuditFinding {
+  return {
+    kind: policyStepLabels.validating.kind,
+    policy: policy.policy.name,
     binding: binding.name,
     ...(param.name === '' ? {} : { param: param.name }),
     object: toManifestRef(object),
-    effect,
-    message,
-    ...omitUndefined({ field }),
-  })
-  if (requestContext === null) return [toFinding('unknown', 'The object’s namespace does not exist.')]
-  const { unknownVariables, isCanceled } = requestContext
-  const input =
-    param.object === null ? requestContext.input : { ...requestContext.input, params: param.object }
-  const { variables } = compiled.expressions()
-  const context = { input, unknownVariables, variables, isCanceled, omitValues: true }
-  const screening = screenValidatingPolicy(
-    compiled,
-    context,
-    param.object === null ? requestContext.passed : new Map(),
-  )
-  const decision = screening === null ? evaluateValidatingPolicy(compiled, context) : null
-  if (screening === 'skipped' || decision?.conditions.type === 'false') return []
-  const effect = toEffect(binding.validationActions)
-  coverage.push({ kind, policy, operation: input.request.operation, isEnforced: effect === 'denied' })
-  if (decision === null) return []
+    ...result,
+  }
+}
+
+function getResults({ policy, binding }: Invocation, decision: PolicyDecision): readonly Result[] {
   const { failures, ignoredErrors, annotations, conditions } = decision
+  const withEffect = (effect: AuditEffect, items: readonly { message: string; field: string }[]): Result[] =>
+    items.map(({ message, field }) => ({ effect, message, field }))
   const unknownReason = conditions.type === 'unknown' ? conditions.reason : decision.unknownReason
   // An audit annotation error denies the request regardless of `validationActions`.
-  const annotationEffect = failurePolicy.value === 'Ignore' ? 'error' : 'denied'
+  const annotationEffect = policy.policy.failurePolicy.value === 'Ignore' ? 'error' : 'denied'
   return [
-    ...failures.map(({ message, field }) => toFinding(effect, message, field)),
-    ...ignoredErrors.map(({ message, field }) => toFinding('error', message, field)),
-    ...annotations.flatMap(item =>
-      item.type === 'failed' ? toFinding(annotationEffect, item.message, item.field) : [],
+    ...withEffect(toEffect(binding.validationActions), failures),
+    ...withEffect('error', ignoredErrors),
+    ...withEffect(
+      annotationEffect,
+      annotations.filter(item => item.type === 'failed'),
     ),
-    ...(unknownReason === null ? [] : [toFinding('unknown', `Result unknown: ${unknownReason}.`)]),
+    ...(unknownReason === null
+      ? []
+      : [{ effect: 'unknown', message: `Result unknown: ${unknownReason}.` } as const]),
   ]
 }
 

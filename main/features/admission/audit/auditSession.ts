@@ -22,6 +22,7 @@ import { ClusterStateLoader, type LoaderOptions } from '../trace/stateLoader.ts'
 import { assumedAdmin, getVersionAssumption } from '../trace/user.ts'
 import { createMissingBindings, toDraft } from './draft.ts'
 import type { AuditProgress, ObjectId, WriteReview } from './messages.ts'
+import { preloadNamespaces } from './preloadNamespaces.ts'
 import { withRego } from './rego.ts'
 import { findMissingNamespaces, throwIfNamespacesMissing, validateSelection } from './validateRequest.ts'
 import {
@@ -476,8 +477,8 @@ export class AuditSession {
         else this.#addGap(error.body)
         return null
       })
-    // Avoid an unhandled rejection if a prefetched page is never awaited.
-    pendingPage.catch(() => undefined)
+    // The catch avoids an unhandled rejection if a prefetched page is never awaited.
+    pendingPage.then(page => preloadNamespaces(this.#loader, page?.items ?? [])).catch(() => undefined)
     return pendingPage
   }
 
