@@ -9,7 +9,7 @@ const figureLine = /figure (scenario\.\S+) (\S+) (\S+) must (\S+)/g
 /** True if the file, or a suite that it loads, calls `reportBudget`. */
 function reportsBudget(file: string): boolean {
   const text = readFileSync(file, 'utf8')
-  const suites = text.match(/\w+\.suite\.ts(?='\))/g) ?? []
+  const suites = text.match(/[\w./]+\.suite\.ts(?='\))/g) ?? []
   return text.includes('reportBudget(') || suites.some(suite => reportsBudget(join(dirname(file), suite)))
 }
 
