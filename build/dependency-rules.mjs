@@ -20,7 +20,7 @@ const layers = {
   shared: [
     'errors text',
     'async ip kube',
-    'quantity',
+    'commands quantity',
     'diff kinds printing rbac',
     'cel manifest network',
     'apiserver',

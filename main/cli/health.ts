@@ -116,6 +116,7 @@ async function checkCluster(
   return {
     items: reports.flatMap(({ items }) => items),
     skipped: [...skippedTargets, ...skippedGroups],
+    target: source.engine.getCommandTarget(source.entry.id),
     namespaces: [...new Set(targets.map(({ namespace }) => namespace))],
   }
 }

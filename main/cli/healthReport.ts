@@ -1,3 +1,4 @@
+import { type CommandTarget, formatGatehouseCommand } from '#shared/commands/index.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { type Health, healthLabel } from '#shared/kinds/index.ts'
 import type { AuditedObject } from '#shared/policy/audit/types.ts'
@@ -14,6 +15,8 @@ export interface HealthReport {
   readonly items: readonly HealthItem[]
   /** The namespaces that were read. An empty string means the whole cluster. Absent for files. */
   readonly namespaces?: readonly string[]
+  /** Absent for files. */
+  readonly target?: CommandTarget | null
   readonly skipped: readonly {
     readonly resource: string
     readonly namespace: string
@@ -96,9 +99,12 @@ export function formatSkipped({ skipped }: HealthReport): readonly string[] {
 }
 
 /** Returns a note about what was not checked, unless an object is degraded. */
-export function formatScopeNotes({ items, namespaces }: HealthReport): readonly string[] {
+export function formatScopeNotes({ items, namespaces, target = null }: HealthReport): readonly string[] {
   if (namespaces === undefined || items.some(item => stateOf(item) === 'degraded')) return []
   const scope = namespaces.includes('') ? '' : ` in namespace ${namespaces.join(', ')}`
-  const note = `note: Checked only the status of objects${scope}. To check references and selectors, run "gatehouse tree KIND/NAME".`
+  const namespaceFlags = scope !== '' && namespaces.length === 1 ? ['-n', ...namespaces] : []
+  const command = formatGatehouseCommand(['tree', ...namespaceFlags, 'KIND/NAME'], target)
+  const hint = command === null ? '' : ` To check references and selectors, run: ${command}`
+  const note = `note: Checked only the status of objects${scope}.${hint}`
   return [oneLine(note)]
 }

@@ -4,6 +4,7 @@ import type { Command } from 'commander'
 import { globSync } from 'glob'
 import { formatFileError } from '#main/features/writes/text/filePlan.ts'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
+import { formatLocalCommand, quoteArgument, shellOf } from '#shared/commands/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { type LocatedObject, readObjects } from '#shared/manifest/objects.ts'
@@ -101,9 +102,13 @@ function getBuildHint({ file, text }: ManifestFile): string | undefined {
   const { apiVersion, kind } = object
   if (apiVersion && kind && !String(apiVersion).startsWith('kustomize.config.k8s.io/')) return undefined
   const folder = dirname(file)
+  const shell = shellOf(process.platform)
+  const command = isChart
+    ? formatLocalCommand('helm', ['template', { positional: folder }, '--include-crds'], shell)
+    : formatLocalCommand('kubectl', ['kustomize', { positional: folder }], shell)
   return isChart
-    ? `This is a Helm chart, not a manifest. Pipe \`helm template ${folder} --include-crds\` into -f -.`
-    : `This is a Kustomize file, not a manifest. Use -k ${folder}, or pipe \`kubectl kustomize ${folder}\` into -f -.`
+    ? `This is a Helm chart, not a manifest. Pipe \`${command}\` into -f -.`
+    : `This is a Kustomize file, not a manifest. Use -k ${quoteArgument(folder, shell)}, or pipe \`${command}\` into -f -.`
 }
 
 /**

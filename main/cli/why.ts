@@ -2,6 +2,7 @@ import type { Command } from 'commander'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
+import { formatGatehouseCommand } from '#shared/commands/index.ts'
 import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
@@ -46,6 +47,11 @@ function ruleOf(target: CauseTarget): string {
   return target.type === 'webhook' ? target.selection.webhook : ''
 }
 
+function describeIncompleteSearch({ engine, entry }: OpenedSource): string {
+  const command = formatGatehouseCommand(['problems'], engine.getCommandTarget(entry.id))
+  return `The search for a root cause was incomplete.${command === null ? '' : ` For details, run: ${command}`}`
+}
+
 /** Returns whether the result is complete. An incomplete result exits with code 3. */
 async function printCauses(source: OpenedSource, text: string, options: WhyOptions): Promise<boolean> {
   const { engine, entry, api, signal } = source
@@ -70,7 +76,7 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     for (const target of targets) {
       const rootCauses = isFailure[index] ? findProblemsForObject(problems, target.object) : []
       if (isFailure[index] && (!problems?.complete || problems.unreadable.length > 0))
-        notes.add('The search for a root cause was incomplete. Run gatehouse problems for details.')
+        notes.add(describeIncompleteSearch(source))
       const lines = [target.title, ...indentLines(target.detail), ...rootCauses.flatMap(formatClusterProblem)]
       causes.set(lines.map(oneLine).join('\n'), {
         object: objectReference(api, target.object),

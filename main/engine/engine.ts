@@ -56,7 +56,10 @@ export type { EngineOptions }
 
 /** The application backend, shared by the desktop host, the browser host and the CLI. */
 export interface Engine
-  extends Pick<Services, 'log' | 'kubeconfig' | 'contexts' | 'signIns' | 'watches' | 'snapshots' | 'opa'> {
+  extends Pick<
+    Services,
+    'log' | 'kubeconfig' | 'contexts' | 'signIns' | 'watches' | 'snapshots' | 'opa' | 'getCommandTarget'
+  > {
   /** Everything but `host.*`, which the host adds. */
   readonly handlers: EngineHandlers
   readonly settings: ReadonlyObservable<Settings>
@@ -100,9 +103,11 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     snapshots,
     traces,
     opa,
+    getCommandTarget: services.getCommandTarget,
     writes: writeServices.writes,
     handlers: {
       ...contextHandlers(contexts, services.contextDeps),
+      'commands.target': async ({ context }) => services.getCommandTarget(context),
       ...signIns.handlers,
       ...objects.handlers,
       ...writeServices.handlers,
@@ -280,7 +285,6 @@ function createWriteServices(
   const explorerHandlers = createExplorerHandlers({
     ...deps,
     writes,
-    contextName,
     onInternalError: createErrorLogger(log, 'explorer'),
   })
   const { paths, clear } = writes

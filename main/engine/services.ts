@@ -32,6 +32,7 @@ import { createSettings, type SettingsStore } from '#main/platform/settings/stor
 import { Observable, systemClock } from '#shared/async/index.ts'
 import type { AppInfo, ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { findCommandTarget } from './commandTarget.ts'
 
 export interface EngineOptions {
   readonly host: AppInfo['host']
@@ -117,6 +118,12 @@ export async function createServices(options: EngineOptions) {
         { signal },
       ),
     getSnapshotTime: (context: ContextId) => snapshots.getSnapshotTime(context),
+    getCommandTarget: (context: ContextId) =>
+      findCommandTarget(context, {
+        ...kubeconfig.list.get(),
+        sessions: contexts.sessions.get(),
+        snapshots: snapshots.list.get(),
+      }),
     getContextEntry: (context: ContextId) => kubeconfig.find(context),
   }
 }

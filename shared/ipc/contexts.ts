@@ -1,3 +1,4 @@
+import type { CommandTarget } from '#shared/commands/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
@@ -142,6 +143,8 @@ export const contexts = {
   'contexts.close': method<null>()(z.strictObject({ context: contextId })),
   /** Drops the connection state and tries again now. */
   'contexts.retry': method<null>()(z.strictObject({ context: contextId })),
+  /** How a suggested command selects the context. */
+  'commands.target': method<CommandTarget | null>()(z.strictObject({ context: contextId })),
   'contexts.consent': method<null>()(z.strictObject({ context: contextId })),
   'contexts.addPath': method<null>()(z.strictObject({ path: z.string().min(1).max(4096) })),
   'contexts.removePath': method<null>()(z.strictObject({ path: z.string().min(1).max(4096) })),

@@ -190,9 +190,12 @@ describe('a Helm release', () => {
 
   it('blocks upgrades while it is pending, and is reported as failed after ten minutes', async () => {
     await rewriteRevision('pending-upgrade', 1)
-    await expect
-      .poll(fetchLatestRevision, pollOptions)
-      .toMatchObject({ failure: null, upgradeBlocker: expect.stringContaining('helm rollback probe -n rel') })
+    await expect.poll(fetchLatestRevision, pollOptions).toMatchObject({
+      failure: null,
+      upgradeBlocker: expect.stringMatching(
+        /helm --kube-context \S+ --kubeconfig \S+ rollback probe -n rel$/,
+      ),
+    })
     await expectCauses(await upgrade(), 'HelmRelease', 'probe')
     await rewriteRevision('pending-upgrade', 13)
     await expect.poll(fetchLatestRevision, pollOptions).toMatchObject({ failure: { code: 'releasePending' } })

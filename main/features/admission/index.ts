@@ -16,6 +16,7 @@ import {
   type ViewDependencies,
 } from '#main/cluster/live/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
+import type { CommandTarget } from '#shared/commands/index.ts'
 import type {
   FailureReport,
   HandlersOf,
@@ -59,6 +60,7 @@ export { filterByScope, mergeResults, type ReportsState, ReportWatcher } from '.
 export { createBundleDecoder, createSnapshotChecks, ObservedCalls }
 
 export interface AdmissionDependencies extends ViewDependencies, SnapshotChecks {
+  readonly getCommandTarget: (context: ContextId) => CommandTarget | null
   readonly traces: TraceService
   readonly releaseReader: (view: LiveView) => HelmRevisionReader
   /** Opens a TCP connection to a Pod. Used to probe and call webhooks after the user opts in. */
@@ -95,6 +97,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       secretReadOptIns,
       serverProbeOptIns,
       openPort,
+      getCommandTarget: () => deps.getCommandTarget(api.context),
       wrapSources: sources => sourcesFor(api.context, sources),
     }),
   )

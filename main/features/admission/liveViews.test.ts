@@ -131,6 +131,7 @@ function createFixture(resources: readonly ResourceInfo[] = allResources) {
     throw new Error('unexpected share call')
   }
   const { handlers } = createAdmission({
+    getCommandTarget: () => null,
     opa: { evaluate: async () => new Map() },
     contexts,
     watches: Object.assign(watches, { share }),

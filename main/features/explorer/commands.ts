@@ -1,13 +1,17 @@
+import {
+  type Argument,
+  type CommandTarget,
+  formatClusterCommand,
+  quoteArgument,
+} from '#shared/commands/index.ts'
 import { returnsSecrets } from './masking.ts'
 import { type BuiltRequest, formatQuery, pathValues } from './request.ts'
 
 /** Longer bodies are referenced as a file instead of being inlined. */
 const maxInlineBodyLength = 20_000
 
-/** Quotes an argument for a POSIX shell. Source: POSIX, 2.2.2 Single-Quotes. */
-export function shellQuote(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
-}
+/** The curl command uses variables and a here-document, so it needs a POSIX shell on every platform. */
+const shellQuote = (text: string): string => quoteArgument(text, 'posix')
 
 /** Formats the request as a curl command. Uses `$SERVER`, `$TOKEN` and `$CA_FILE` instead of real values. */
 export function toCurlCommand(request: BuiltRequest): string {
@@ -53,11 +57,10 @@ function getBodyArgs(request: BuiltRequest): { readonly option: string; readonly
 }
 
 /** Formats the equivalent kubectl command, preferring a verb over `--raw`. Returns '' if there is none. */
-export function toKubectlCommand(request: BuiltRequest, contextName: string): string {
+export function toKubectlCommand(request: BuiltRequest, target: CommandTarget | null): string {
   const args = getVerbArgs(request) ?? getRawArgs(request)
   if (args === null) return ''
-  const context = contextName === '' ? [] : ['--context', contextName]
-  return ['kubectl', ...context, ...args].map(shellQuote).join(' ')
+  return formatClusterCommand('kubectl', args, target) ?? ''
 }
 
 /** Arguments for `--raw`, which does not support PATCH. */
@@ -126,15 +129,16 @@ const flagsByVerb: Readonly<Record<string, Readonly<Record<string, FlagMapper>>>
   },
 }
 
-function getVerbArgs(request: BuiltRequest): readonly string[] | null {
+function getVerbArgs(request: BuiltRequest): readonly Argument[] | null {
   const { operation, contentType, query, accept } = request
   const { action, subresource, resource, version, group } = operation
   if (resource === '' || !/json|yaml|\*/.test(accept)) return null
   const output = accept.includes('as=Table') ? [] : ['-o', accept.includes('yaml') ? 'yaml' : 'json']
-  const { namespace = '', name = '' } = pathValues(request)
+  const { namespace = '', name: objectName = '' } = pathValues(request)
+  const name: Argument = { positional: objectName }
   const resourceArg = group === '' ? resource : `${resource}.${version}.${group}`
   const namespaceArgs = namespace === '' ? [] : ['-n', namespace]
-  const withFlags = (verb: string, args: readonly string[], skippedParams: readonly string[] = []) => {
+  const withFlags = (verb: string, args: readonly Argument[], skippedParams: readonly string[] = []) => {
     const mappers = flagsByVerb[verb] ?? {}
     const flags: string[] = []
     for (const [name, value] of query.filter(([param]) => !skippedParams.includes(param))) {
@@ -183,17 +187,21 @@ function isBodyRedundant({ body, query, problems }: BuiltRequest): boolean {
 
 function getConnectArgs(
   { operation: { subresource, resource }, query }: BuiltRequest,
-  name: string,
+  name: Argument,
   withFlags: (
     verb: string,
-    args: readonly string[],
+    args: readonly Argument[],
     skippedParams?: readonly string[],
-  ) => readonly string[] | null,
-): readonly string[] | null {
+  ) => readonly Argument[] | null,
+): readonly Argument[] | null {
   if (resource !== 'pods') return null
   const queryValues = (key: string) => query.filter(([param]) => param === key).map(([, value]) => value)
   if (subresource === 'portforward')
-    return withFlags('portforward', ['port-forward', name, ...queryValues('ports')], ['ports'])
+    return withFlags(
+      'portforward',
+      ['port-forward', name, ...queryValues('ports').map(positional => ({ positional }))],
+      ['ports'],
+    )
   if (subresource === 'attach') return withFlags('exec', ['attach', name])
   if (subresource !== 'exec') return null
   const args = withFlags('exec', ['exec', name], ['command'])

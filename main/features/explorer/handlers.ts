@@ -2,6 +2,7 @@ import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { perSession, streamChanges } from '#main/cluster/live/index.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { type Clock, observeState } from '#shared/async/index.ts'
+import type { CommandTarget } from '#shared/commands/index.ts'
 import { ignoreErrors } from '#shared/errors/index.ts'
 import type { ApiCall, HandlersOf, StreamSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -20,7 +21,7 @@ export interface ExplorerDependencies {
   readonly contexts: OpenContexts
   readonly clock: Clock
   readonly writes: Pick<Writes, 'plan'>
-  readonly contextName: (context: ContextId) => string
+  readonly getCommandTarget: (context: ContextId) => CommandTarget | null
   readonly maskSecret: Mask
   readonly onInternalError: (error: unknown) => void
 }
@@ -47,7 +48,7 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
         path: `${request.path}${formatQuery(request.query)}`,
         route: request.route,
         curl: toCurlCommand(request),
-        kubectl: toKubectlCommand(request, deps.contextName(call.context)),
+        kubectl: toKubectlCommand(request, deps.getCommandTarget(call.context)),
         problems: request.problems,
       }
     },

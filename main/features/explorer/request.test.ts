@@ -1,10 +1,13 @@
 import { describe, expect, it, vi } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
+import type { CommandTarget } from '#shared/commands/index.ts'
 import type { ApiCall, ApiOperation } from '#shared/ipc/index.ts'
-import { shellQuote, toCurlCommand, toKubectlCommand } from './commands.ts'
+import { toCurlCommand, toKubectlCommand } from './commands.ts'
 import { parseOperations } from './operations.ts'
 import { buildRequest, formatQuery } from './request.ts'
 import { ResponseStream } from './responseStream.ts'
+
+const prod = { shell: 'posix', origin: 'kubeconfig', name: 'prod', kubeconfigs: [] } satisfies CommandTarget
 
 const queryParam = (name: string, type = 'string') => ({ name, in: 'query', schema: { type } })
 const pathParam = (name: string) => ({ name, in: 'path', required: true, schema: { type: 'string' } })
@@ -172,7 +175,7 @@ describe('buildRequest', () => {
       ['command', '-l'],
     ])
     expect(formatQuery(built.query)).toBe('?command=ls&command=-l')
-    expect(toKubectlCommand(built, 'prod')).toBe('kubectl --context prod exec b -n a -- ls -l')
+    expect(toKubectlCommand(built, prod)).toBe('kubectl --context prod exec b -n a -- ls -l')
   })
 
   it('requires base64 for a binary body', () => {
@@ -205,11 +208,6 @@ describe('generated commands', () => {
     ['namespace', 'a'],
     ['name', 'b'],
   ]
-  const shellInjection = "'; rm -rf / #\n$(id) `id`"
-
-  it.each(['', 'plain', shellInjection, "it's", '$HOME', 'a b'])('quotes %j as one shell argument', text => {
-    expect(shellQuote(text)).toMatch(/^(?:[\w@%+=:,./-]+|'(?:[^']|'\\'')*')$/)
-  })
 
   it('uses a token placeholder and a unique heredoc delimiter', () => {
     const body = "kind: x\nBODY\n'$(id)'\n"
@@ -236,7 +234,7 @@ describe('generated commands', () => {
       [...values, ...query.map(([name, value]): [string, string] => [name, value])],
       { contentType, body: '{}' },
     )
-    expect(toKubectlCommand(built, '')).toBe(expected === '' ? '' : `kubectl ${expected}`)
+    expect(toKubectlCommand(built, prod)).toBe(expected === '' ? '' : `kubectl --context prod ${expected}`)
   })
 
   it('falls back to --raw', () => {
@@ -246,7 +244,7 @@ describe('generated commands', () => {
           ['namespace', 'a'],
           ['pretty', 'true'],
         ]),
-        "it's",
+        { ...prod, name: "it's" },
       ),
     ).toBe("kubectl --context 'it'\\''s' get --raw '/apis/apps/v1/namespaces/a/deployments?pretty=true'")
   })
@@ -267,7 +265,9 @@ it.each([
   expect(built.route).toBe('read')
   expect(JSON.parse(String(built.body))).toEqual({ dryRun: ['All'], gracePeriodSeconds: 0 })
   expect(toCurlCommand(built)).toContain('"dryRun":["All"]')
-  expect(toKubectlCommand(built, '')).toBe(flags && `kubectl delete deployments.v1.apps b -n a ${flags}`)
+  expect(toKubectlCommand(built, prod)).toBe(
+    flags && `kubectl --context prod delete deployments.v1.apps b -n a ${flags}`,
+  )
 })
 
 it('does not repeat a proxy path in the query', () => {
@@ -280,7 +280,7 @@ describe('Secret values', () => {
   it('are omitted from generated commands', () => {
     const built = request(`POST ${secretsPath}`, valuesWith(), { body: 'stringData: {a: hunter2}' })
     expect(toCurlCommand(built)).toContain('--data-binary @body')
-    expect(toCurlCommand(built) + toKubectlCommand(built, '')).not.toContain('hunter2')
+    expect(toCurlCommand(built) + toKubectlCommand(built, prod)).not.toContain('hunter2')
   })
 
   it('are hidden in a truncated watch event', async () => {

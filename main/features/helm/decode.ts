@@ -27,7 +27,7 @@ export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
   const tooLarge = (maxBytes: number, stage: string): AppError =>
     invalid(
       'LimitExceeded',
-      `the ${stage} release exceeds the limit of ${formatBytes(maxBytes)}. Use helm get instead.`,
+      `the ${stage} release exceeds the limit of ${formatBytes(maxBytes)}. Read it with Helm instead.`,
     )
   if (data === '')
     throw invalid('NoReleaseData', `data.release is missing. A snapshot must include the ${kind}’s data.`)
@@ -45,7 +45,7 @@ export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
   }
   const limit = findExceededLimit(bytes)
   if (limit !== null)
-    throw invalid('LimitExceeded', `the release exceeds the limit of ${limit}. Use helm get instead.`)
+    throw invalid('LimitExceeded', `the release exceeds the limit of ${limit}. Read it with Helm instead.`)
   let release: unknown
   try {
     release = parseJsonExact(bytes.toString('utf8'))

@@ -1,4 +1,5 @@
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
+import { type CommandTarget, formatClusterCommand } from '#shared/commands/index.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
 import { apiVersionOf, parseApiVersion } from '#shared/kube/index.ts'
@@ -11,13 +12,18 @@ export const isFailedOrPending = (status: string): boolean => /^(failed|pending|
 type Release = Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description' | 'apis'>
 
 /** @param since when the revision entered its current status */
-export function detectReleaseFailure(release: Release, since: number, now: number): Failure | null {
+export function detectReleaseFailure(
+  release: Release,
+  since: number,
+  now: number,
+  target: CommandTarget | null,
+): Failure | null {
   const { namespace, name, status, description: detail } = release
   const responsibleObject = { kind: 'HelmRelease', group: '', namespace, name, ref: null }
   const id = `release|${namespace}/${name}`
   const common = { id, state: 'degraded', responsibleObject, detail, since } as const
   if (status === 'failed') {
-    const suggestedFix = 'Fix the cause of the error, then run helm upgrade again.'
+    const suggestedFix = 'Fix the cause of the error, then upgrade the release again.'
     const title = `Helm release ${name} failed`
     return { ...common, code: 'releaseFailed', effect: 'failing', title, suggestedFix }
   }
@@ -28,18 +34,32 @@ export function detectReleaseFailure(release: Release, since: number, now: numbe
     code: 'releasePending',
     effect: 'stuck',
     title,
-    suggestedFix: formatPendingFix(release),
+    suggestedFix: formatPendingFix(release, target),
   }
 }
 
-function formatPendingFix({ namespace, name, status }: Release): string {
-  const command = status === 'pending-install' || status === 'uninstalling' ? 'uninstall' : 'rollback'
-  return `Upgrades fail while the release has this status. If Helm is no longer running, run: helm ${command} ${name} -n ${namespace}`
+function formatHelmCommand(
+  verb: 'uninstall' | 'rollback' | 'mapkubeapis',
+  { name, namespace }: Release,
+  target: CommandTarget | null,
+): string | null {
+  return formatClusterCommand('helm', [verb, { positional: name }, '-n', namespace], target)
+}
+
+function formatPendingFix(release: Release, target: CommandTarget | null): string {
+  const needsUninstall = release.status === 'pending-install' || release.status === 'uninstalling'
+  const command = formatHelmCommand(needsUninstall ? 'uninstall' : 'rollback', release, target)
+  const action = needsUninstall ? 'uninstall the release.' : 'roll back the release.'
+  return `Upgrades fail while the release has this status. If Helm is no longer running, ${command === null ? action : `run: ${command}`}`
 }
 
 /** Why an upgrade would fail, or ''. `servedApis` is null for a snapshot, whose APIs are unknown. */
-export function findUpgradeBlocker(release: Release, servedApis: ServedResources | null): string {
-  if (/^(pending|uninstalling)/.test(release.status)) return formatPendingFix(release)
+export function findUpgradeBlocker(
+  release: Release,
+  servedApis: ServedResources | null,
+  target: CommandTarget | null,
+): string {
+  if (/^(pending|uninstalling)/.test(release.status)) return formatPendingFix(release, target)
   if (servedApis === null || release.status === 'uninstalled') return ''
   const removedApis = release.apis.filter(api => {
     const [apiVersion = '', kind] = api.split(' ')
@@ -49,5 +69,6 @@ export function findUpgradeBlocker(release: Release, servedApis: ServedResources
     return !isServed && !servedApis.failedGroups.has(parseApiVersion(apiVersion).group)
   })
   if (removedApis.length === 0) return ''
-  return `Upgrades fail because the cluster does not serve ${removedApis.join(', ')}. Restore the API, or update the stored manifest with the mapkubeapis plugin: helm mapkubeapis ${release.name} -n ${release.namespace}`
+  const command = formatHelmCommand('mapkubeapis', release, target)
+  return `Upgrades fail because the cluster does not serve ${removedApis.join(', ')}. Restore the API, or update the stored manifest with the mapkubeapis plugin${command === null ? '.' : `: ${command}`}`
 }

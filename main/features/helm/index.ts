@@ -12,6 +12,7 @@ import {
 } from '#main/cluster/live/index.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
+import type { CommandTarget } from '#shared/commands/index.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
 import type { ObjectListState, ObjectRef } from '#shared/kube/index.ts'
 import { type ChartCrdReader, createChartCrdReader } from './chartCrds.ts'
@@ -23,6 +24,7 @@ import { createRevisionReader, type RevisionReader, watchFailures, watchRevision
 import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
 interface HelmOptions extends ViewDependencies {
+  readonly getCommandTarget: (context: string) => CommandTarget | null
   readonly isSnapshot: (context: string) => boolean
   readonly getSnapshotTime: (context: string) => number | null
 }
@@ -39,7 +41,8 @@ export interface Helm {
   readObjects(context: string, storage: ObjectRef, signal: AbortSignal): Promise<ManifestObjects>
 }
 
-export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTime }: HelmOptions): Helm {
+export function createHelm(options: HelmOptions): Helm {
+  const { contexts, watches, clock, isSnapshot, getSnapshotTime, getCommandTarget } = options
   const worker = new JobWorker<Job>({
     url: workerUrl(import.meta.url, 'helm-worker'),
     memoryMb: 1024,
@@ -53,6 +56,7 @@ export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTi
     clock,
     notify,
     runInWorker,
+    getCommandTarget: () => getCommandTarget(context),
     isSnapshot: isSnapshot(context),
     getSnapshotTime: () => getSnapshotTime(context),
   })

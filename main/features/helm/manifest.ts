@@ -28,7 +28,7 @@ function splitDocuments(manifest: string): readonly string[] {
 }
 
 function tooLargeError(limit: string): AppError {
-  const message = `Cannot read the release: its manifest exceeds the limit of ${limit}. Use helm get manifest instead.`
+  const message = `Cannot read the release: its manifest exceeds the limit of ${limit}. Read it with Helm instead.`
   return appError('invalid', message, 'LimitExceeded')
 }
 

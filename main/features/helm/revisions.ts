@@ -113,8 +113,13 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
     // Uninstalling changes the status of an old revision instead of creating a new one.
     const modifiedAt = Number(textAt(object, 'metadata', 'labels', 'modifiedAt')) * 1000
     const since = (stored.status === 'uninstalling' && modifiedAt) || revision.updatedAt
-    const upgradeBlocker = findUpgradeBlocker(revision, options.isSnapshot ? null : sources.servedApis)
-    const failure = detectReleaseFailure(revision, since, options.getSnapshotTime() ?? sources.now)
+    const target = options.getCommandTarget()
+    const upgradeBlocker = findUpgradeBlocker(
+      revision,
+      options.isSnapshot ? null : sources.servedApis,
+      target,
+    )
+    const failure = detectReleaseFailure(revision, since, options.getSnapshotTime() ?? sources.now, target)
     return { ...revision, upgradeBlocker, failure }
   }
   return {

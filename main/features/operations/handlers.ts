@@ -1,6 +1,7 @@
 import type { ViewDependencies } from '#main/cluster/live/index.ts'
 import type { PlanRequest, Writes } from '#main/features/writes/types.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import type { CommandTarget } from '#shared/commands/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, Operation } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, type Resource, refKey, resourceKey } from '#shared/kube/index.ts'
@@ -17,6 +18,7 @@ import { listRevisions } from './revisions.ts'
 import { type OperationContext, readTarget, readTargets } from './targets.ts'
 
 export interface OperationsOptions extends ViewDependencies {
+  readonly getCommandTarget: (context: ContextId) => CommandTarget | null
   readonly writes: Pick<Writes, 'plan'>
 }
 
@@ -74,7 +76,12 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     },
     'operations.saveBackup': async ({ context, ref, version, folder }, signal) => {
       const { ctx, target } = await loadTarget(context, ref, signal)
-      const [path = '', ...otherPaths] = await saveBackup(ctx, readRetirement(ctx, target, version), folder)
+      const [path = '', ...otherPaths] = await saveBackup(
+        ctx,
+        readRetirement(ctx, target, version),
+        folder,
+        options.getCommandTarget(context),
+      )
       return { path, otherPaths }
     },
     'operations.keys': async ({ context, ref }, signal) =>

@@ -150,5 +150,5 @@ export class ContextIndex {
 
 const overLimitReason: SkipReason = {
   code: 'limit',
-  reason: `Search reads at most ${maxIndexedObjects.toLocaleString('en')} objects per context. Use "gatehouse search -n" to search one namespace.`,
+  reason: `Search reads at most ${maxIndexedObjects.toLocaleString('en')} objects per context. The search command of the CLI can search one namespace with -n.`,
 }

@@ -8,7 +8,7 @@ it.each([
     {},
     "ln -s '/Users/o'\\''neil/My Apps/cli/bin/gatehouse' /usr/local/bin",
   ],
-  ['linux', '/tmp/.mount_1', { APPIMAGE: '/opt/g.AppImage' }, "ln -s '/opt/g.AppImage' /usr/local/bin"],
+  ['linux', '/tmp/.mount_1', { APPIMAGE: '/opt/my g.AppImage' }, "ln -s '/opt/my g.AppImage' /usr/local/bin"],
   ['win32', "C:\\Users\\O'Neil\\resources", {}, "$dir = 'C:\\Users\\O''Neil\\resources\\cli\\bin';"],
 ] as const)('quotes the CLI path on %s', (platform, resourcesPath, env, expected) => {
   expect(getCliSetupCommand({ platform, resourcesPath, env })).toContain(expected)

@@ -1,7 +1,9 @@
 // The CLI of an installed app. It runs on its own Node binary in resources/cli (see build/package/cli.ts).
+
 import { spawnSync } from 'node:child_process'
 import { constants } from 'node:os'
 import { posix, win32 } from 'node:path'
+import { quoteArgument, quotePowerShellString } from '#shared/commands/index.ts'
 
 /** On Linux `gatehouse` is both the app and the CLI. Any of these arguments selects the CLI. */
 export const cliArguments: readonly string[] = [
@@ -32,10 +34,8 @@ export function forwardToCli(args: readonly string[], app: InstalledApp): number
 /** The shell command (PowerShell on Windows) that puts `gatehouse` on the PATH. */
 export function getCliSetupCommand(app: InstalledApp): string {
   if (app.platform === 'win32') {
-    // PowerShell also ends a string at a typographic quote.
-    const folder = win32.join(app.resourcesPath, 'cli/bin').replace(/['‘’‚‛]/g, '$&$&')
     return [
-      `$dir = '${folder}'`,
+      `$dir = ${quotePowerShellString(win32.join(app.resourcesPath, 'cli/bin'))}`,
       // The .NET accessors would permanently expand entries such as %JAVA_HOME%\bin.
       "$old = (Get-Item HKCU:\\Environment).GetValue('Path', '', 'DoNotExpandEnvironmentNames')",
       `if ($old.Split(';') -notcontains $dir) { Set-ItemProperty HKCU:\\Environment Path ("$old;$dir".TrimStart(';')) -Type ExpandString }`,
@@ -43,8 +43,8 @@ export function getCliSetupCommand(app: InstalledApp): string {
       "[Environment]::SetEnvironmentVariable('GATEHOUSE_UNUSED', [NullString]::Value, 'User')",
     ].join('; ')
   }
-  const target = (app.env.APPIMAGE ?? getLauncherPath(app)).replaceAll("'", "'\\''")
-  return `sudo mkdir -p /usr/local/bin && sudo ln -s '${target}' /usr/local/bin/gatehouse`
+  const target = quoteArgument(app.env.APPIMAGE ?? getLauncherPath(app), 'posix')
+  return `sudo mkdir -p /usr/local/bin && sudo ln -s ${target} /usr/local/bin/gatehouse`
 }
 
 function getLauncherPath(app: InstalledApp): string {

@@ -36,7 +36,9 @@ function ReportDialog({ params, onClose }: Readonly<{ params: ReportParams; onCl
     const save = (folder: string) => engine.call('report.save', { folder, name, text })
     return <SaveToFolderDialog title={title} save={save} onClose={onClose} />
   }
-  const failure = value?.file ? 'The report exceeds 12 MB. Run gatehouse report instead.' : error?.message
+  const failure = value?.file
+    ? 'The report exceeds 12 MB. Use the report command of the CLI instead.'
+    : error?.message
   const progress = value ? `Read ${value.done} of ${value.total} sections…` : 'Reading…'
   return (
     <Dialog title="Create report" onClose={onClose} primary={{ text: 'Cancel', onPress: onClose }}>

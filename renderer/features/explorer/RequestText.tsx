@@ -79,7 +79,7 @@ export function RequestText({ preview, error }: RequestTextProps) {
             emptyText={
               problems.length > 0
                 ? 'Fix the request errors to see this command.'
-                : 'kubectl has no equivalent command.'
+                : 'kubectl has no equivalent command for this request and cluster.'
             }
           />
           <CopyableLine title="curl" text={preview.curl} />

@@ -1,6 +1,8 @@
 /** Classifies findings as active failures or risks, and describes the effect of each failure. */
+
 import type { Finding, FindingObject } from '#shared/admission/findings/types.ts'
 import type { BindingEntry } from '#shared/admission/inventory/policyInventory.ts'
+import type { CommandTarget } from '#shared/commands/index.ts'
 import type { FailureReport } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
 import { itemsOf, textAt } from '#shared/kube/index.ts'
@@ -22,7 +24,11 @@ const policyErrorPattern =
 const inactivePolicyPattern = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/
 const expiryPattern = /-(expires|expired)$/
 
-export function getAdmissionFailures(view: FindingsView, input: CheckInput): FailureReport {
+export function getAdmissionFailures(
+  view: FindingsView,
+  input: CheckInput,
+  target: CommandTarget | null,
+): FailureReport {
   const webhookReport = findWebhookFailures(view, input)
   const failures = [...webhookReport.failures]
   const keyOf = ({ objects: [first] }: Finding): string => `${first?.kind}|${first?.ref.name}`
@@ -45,7 +51,7 @@ export function getAdmissionFailures(view: FindingsView, input: CheckInput): Fai
     riskCount,
     complete: view.pendingCount === 0 && sampleRuns.done === sampleRuns.total,
     unreadable: [
-      ...findUnverifiedWebhooks(input),
+      ...findUnverifiedWebhooks(input, target),
       ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
       ...settledGaps.map(message => ({ kind: 'Policies', error: { kind: 'gone', message } as const })),
       ...(needsMetrics && metrics.state === 'unreadable'

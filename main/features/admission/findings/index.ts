@@ -8,6 +8,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { CrdSummaryWatch, LiveView, type LiveViewOptions, type Sources } from '#main/cluster/live/index.ts'
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
+import type { CommandTarget } from '#shared/commands/index.ts'
 import type { FailureReport, FindingsView, StreamSource } from '#shared/ipc/index.ts'
 import { getMinorOrNewest } from '#shared/kube/index.ts'
 import type { OpenPortForward } from '../health/certificateProber.ts'
@@ -29,6 +30,7 @@ export interface FindingsOptions extends LiveViewOptions {
   readonly secretReadOptIns: WeakSet<ApiClient>
   /** Open contexts in which the user has allowed probing webhook certificates. */
   readonly serverProbeOptIns: WeakSet<ApiClient>
+  readonly getCommandTarget: () => CommandTarget | null
   readonly openPort: OpenPortForward
 }
 
@@ -86,6 +88,6 @@ export function openFindings(
       metrics: status,
     }
     await backgroundSlicer.pause()
-    return { view, report: getAdmissionFailures(view, checkInput) }
+    return { view, report: getAdmissionFailures(view, checkInput, options.getCommandTarget()) }
   }, applyOptIns)
 }

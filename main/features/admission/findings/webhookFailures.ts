@@ -1,6 +1,7 @@
 import type { Finding } from '#shared/admission/findings/types.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { type CommandTarget, formatGatehouseCommand } from '#shared/commands/index.ts'
 import type { LoadStatus } from '#shared/ipc/index.ts'
 import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
 import { type CheckInput, webhookRef } from '#shared/policy/findings/checkInput.ts'
@@ -87,15 +88,16 @@ function toWebhookFailure(
  * Finds webhooks whose status is unknown: the metrics show failed calls, but not when they failed or which of
  * several same-named webhooks failed.
  */
-export function findUnverifiedWebhooks({
-  webhooks: { webhooks },
-  health,
-}: CheckInput): LoadStatus['unreadable'] {
+export function findUnverifiedWebhooks(
+  { webhooks: { webhooks }, health }: CheckInput,
+  target: CommandTarget | null,
+): LoadStatus['unreadable'] {
+  const command = formatGatehouseCommand(['problems', '--test-webhooks'], target)
   return webhooks.flatMap(({ webhook: { name, configuration } }, index) => {
     const { status, counts, isCumulative, reason } = health[index] ?? {}
     if (status !== 'notVerified' || !counts?.failed) return []
     if (!isCumulative && webhooks.filter(({ webhook }) => webhook.name === name).length === 1) return []
-    const message = `Not verified: ${reason}. Test ${name} in Webhooks, or run gatehouse problems --test-webhooks.`
+    const message = `Not verified: ${reason}. Test ${name} in Webhooks${command === null ? '.' : `, or run: ${command}`}`
     return [{ kind: `Webhook ${name}`, object: configuration, error: { kind: 'gone', message } }]
   })
 }

@@ -1,13 +1,22 @@
 import { setImmediate } from 'node:timers/promises'
 import { prepareForRecreate } from '#main/features/writes/plan/prepareForRecreate.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { type CommandTarget, formatClusterCommand } from '#shared/commands/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { type OperationContext, operationError } from '../targets.ts'
 import { type CrdVersion, listAll, type Retirement } from './versions.ts'
 
-const header = `# Restore the objects: kubectl apply --server-side --force-conflicts -f FILE
+function formatHeader(target: CommandTarget | null): string {
+  const command = formatClusterCommand(
+    'kubectl',
+    ['apply', '--server-side', '--force-conflicts', '-f', 'FILE'],
+    target,
+  )
+  if (command === null) return '# Restore the objects with server-side apply, and force conflicts.\n'
+  return `# Restore the objects: ${command}
 # To restore a status subresource, run the command again with --subresource=status.
 `
+}
 
 const oldVersionHeader =
   '# Before you restore this file, make its version the served storage version of the CRD again.\n'
@@ -20,7 +29,9 @@ export async function saveBackup(
   ctx: OperationContext,
   { crd, storage, divergent }: Retirement,
   folder: string,
+  target: CommandTarget | null,
 ): Promise<readonly string[]> {
+  const header = formatHeader(target)
   const save = async (source: CrdVersion): Promise<string> => {
     const documents: string[] = []
     for (const { object } of await listAll(ctx, source)) {

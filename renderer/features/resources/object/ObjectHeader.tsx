@@ -2,8 +2,9 @@ import { KeyRound } from 'lucide-react'
 import { copyLink } from '#renderer/components/panels/copyLink.ts'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { Age, Button, Chip, copyText, DropdownButton, Icon, Menu } from '#renderer/components/ui/index.ts'
-import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
+import { formatClusterCommand } from '#shared/commands/index.ts'
 import type { ObjectPhase, ObjectState } from '#shared/ipc/index.ts'
 import {
   applicationGroupId,
@@ -187,11 +188,13 @@ function AccessButton() {
 }
 
 function CopyMenu() {
-  const { context, ref, object } = useCurrentObject()
-  const apiVersion = String(object.apiVersion)
-  const groupSuffix = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : ''
-  const namespaceFlag = ref.namespace === '' ? '' : ` -n ${ref.namespace}`
-  const command = `kubectl get ${ref.resource.resource}${groupSuffix} ${ref.name}${namespaceFlag} -o yaml`
+  const { context, ref } = useCurrentObject()
+  const { group, resource } = ref.resource
+  const { value: target } = useCall('commands.target', { context })
+  const type = group === '' ? resource : `${resource}.${group}`
+  const namespaceFlags = ref.namespace === '' ? [] : ['-n', ref.namespace]
+  const args = ['get', { positional: type }, { positional: ref.name }, ...namespaceFlags, '-o', 'yaml']
+  const command = formatClusterCommand('kubectl', args, target)
   return (
     <Menu
       label="Copy"
@@ -203,7 +206,9 @@ function CopyMenu() {
       entries={[
         { id: 'name', label: 'Name', run: () => void copyText(ref.name, 'the name') },
         { id: 'address', label: 'Link', run: () => copyLink(urlFor.object(context, ref)) },
-        { id: 'kubectl', label: 'kubectl command', run: () => void copyText(command, 'the command') },
+        ...(command === null
+          ? []
+          : [{ id: 'kubectl', label: 'kubectl command', run: () => void copyText(command, 'the command') }]),
       ]}
     />
   )

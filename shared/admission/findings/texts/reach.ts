@@ -74,14 +74,14 @@ export const matchingCheckTexts = {
       'The most recent calls to an admission or conversion webhook failed, so the requests were rejected.',
     impact:
       'While calls to the webhook fail, the API server rejects valid requests from users and controllers.',
-    fix: 'Run Test in Webhooks, or `gatehouse problems --test-webhooks`, to see whether calls still fail and why. Then check the webhook’s certificate, endpoints and logs.',
+    fix: 'Run Test in Webhooks, or add `--test-webhooks` to the `problems` command, to see whether calls still fail and why. Then check the webhook’s certificate, endpoints and logs.',
   },
   'webhook-failing-open': {
     severity: 'medium',
     title: 'Failed webhook calls are being ignored',
     description: 'The most recent calls to a webhook with `failurePolicy: Ignore` failed.',
     impact: 'Requests were allowed without being validated or mutated by the webhook.',
-    fix: 'Run Test in Webhooks, or `gatehouse problems --test-webhooks`, to see whether calls still fail and why. Then check the webhook’s certificate, endpoints and logs.',
+    fix: 'Run Test in Webhooks, or add `--test-webhooks` to the `problems` command, to see whether calls still fail and why. Then check the webhook’s certificate, endpoints and logs.',
   },
   'webhook-slow': {
     severity: 'low',
