@@ -1,4 +1,4 @@
-import { resourcePath } from '#main/cluster/api/index.ts'
+import { listPages, resourcePath } from '#main/cluster/api/index.ts'
 import { parseJson } from '#main/cluster/session/index.ts'
 import {
   Decoder,
@@ -73,7 +73,6 @@ export async function* readPages(
   })
   const objectQuery = format === 'table' && needsObjects ? { includeObject: 'Object' } : {}
   let columns: readonly ReceivedColumn[] = []
-  let token = ''
   const reader = new PageReader(continueToken => {
     const source = { target, format, isNamespaced: resource.namespaced, signal }
     const baseRequest = listRequest(source, pageSize, continueToken)
@@ -89,24 +88,26 @@ export async function* readPages(
           }),
     })
   })
+  const pages = listPages(async token => {
+    const response = await reader.read(token, name === undefined)
+    if (token === '' && showWarnings)
+      for (const warning of response.warnings) console.error(`Warning: ${hangingIndent(warning)}`)
+    const body = parseJson(response.text, decoder.parseJson)
+    const isList = name === undefined || (isMapping(body) && isTable(body))
+    const page = decoder.decodePage(isList ? body : { items: [body] })
+    if (page === null || page.unnamedCount > 0)
+      throw new AppError({
+        kind: 'serverFault',
+        message: `The API server sent an invalid response for ${resource.resource}.`,
+        causes: page === null ? [] : [`No name was found for ${pluralize(page.unnamedCount, 'item')}.`],
+      })
+    return page
+  })
   try {
-    do {
-      const response = await reader.read(token, name === undefined)
-      if (token === '' && showWarnings)
-        for (const warning of response.warnings) console.error(`Warning: ${hangingIndent(warning)}`)
-      const body = parseJson(response.text, decoder.parseJson)
-      const isList = name === undefined || (isMapping(body) && isTable(body))
-      const page = decoder.decodePage(isList ? body : { items: [body] })
-      if (page === null || page.unnamedCount > 0)
-        throw new AppError({
-          kind: 'serverFault',
-          message: `The API server sent an invalid response for ${resource.resource}.`,
-          causes: page === null ? [] : [`No name was found for ${pluralize(page.unnamedCount, 'item')}.`],
-        })
+    for await (const page of pages) {
       columns = page.columns ?? columns
       yield page.items.map(item => ({ ...item, target, columns }))
-      token = page.continue
-    } while (token !== '')
+    }
   } finally {
     reader.close()
   }

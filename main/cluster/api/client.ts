@@ -71,7 +71,7 @@ function toKubeObject(value: unknown, context: string): KubeObject {
 export async function listObjects(
   session: ClusterSession,
   resource: Resource,
-  options: ListOptions & { readonly metadataOnly?: boolean; readonly purpose?: string },
+  options: ListOptions,
 ): Promise<ObjectList> {
   const { namespace = '', signal } = options
   const response = await session.request({
@@ -92,6 +92,11 @@ export async function listObjects(
     ...(signal === undefined ? {} : { signal }),
   })
   const list = fieldsOf(await response.json(options.metadataOnly ? undefined : parseJsonExact))
+  // An empty list can have `items: null`.
+  if (!Array.isArray(list.items) && !stringOf(list.kind).endsWith('List')) {
+    const message = 'The API server response is not a valid list.'
+    throw new AppError({ kind: 'serverFault', context: session.context, message })
+  }
   const metadata = fieldsOf(list.metadata)
   const { remainingItemCount } = metadata
   return {

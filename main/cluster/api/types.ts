@@ -13,6 +13,9 @@ export interface ListOptions {
   readonly resourceVersion?: string
   /** For snapshots: returns custom resources in the version of their file, since no webhook can convert them. */
   readonly keepVersion?: boolean
+  readonly metadataOnly?: boolean
+  /** Names the request in errors and logs. */
+  readonly purpose?: string
   readonly signal?: AbortSignal
 }
 

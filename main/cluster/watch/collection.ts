@@ -1,5 +1,5 @@
 import type { Buffer } from 'node:buffer'
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, listPages } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
@@ -260,17 +260,19 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     const isQuiet = step === 'poll' && this.#phases.isSynced
     if (!isQuiet) this.#phases.startList()
     const decoder = this.#createDecoder()
-    let continueToken = ''
     let receivedCount = 0
     let version = ''
     this.version = ''
     this.#usedStreamingList = false
     this.#probeObject = null
     this.#store.begin()
-    do {
+    const pages = listPages(async continueToken => {
       const response = await this.#api.session.request(this.#pageRequest(continueToken))
       this.#openedAt ??= this.#now()
       const page = decoder.decodePage(decoder.parseJson(await response.text()))
+      return { page, continue: page?.continue ?? '' }
+    })
+    for await (const { page } of pages) {
       if (page === null) return this.#malformedOutcome('not a list')
       if (page.unnamedCount > 0) return this.#malformedOutcome('the list has items without metadata')
       if (page.columns !== null) this.#store.setColumns(page.columns)
@@ -283,8 +285,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       if (!isQuiet) this.#phases.reportProgress(receivedCount, getTotalCount(page, receivedCount))
       this.#probeObject = page.items[0] ?? this.#probeObject
       version = page.version
-      continueToken = page.continue
-    } while (continueToken !== '')
+    }
     this.version = version
     this.#store.commit()
     this.#markLive(step === 'poll' ? 'polling' : this.#getFallback())

@@ -1,6 +1,6 @@
 /** Counts the objects of each CRD and finds stale managedFields. */
 
-import { type ApiClient, listObjects } from '#main/cluster/api/index.ts'
+import { type ApiClient, listObjects, listPages } from '#main/cluster/api/index.ts'
 import { type LiveView, Loader, type Sources } from '#main/cluster/live/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
@@ -85,34 +85,35 @@ async function scan(
 ): Promise<ObjectScan> {
   const stale: StaleObject[] = []
   let readCount = 0
-  let token = ''
-  for (let pageNumber = 1; ; pageNumber++) {
-    const timeout = AbortSignal.timeout(pageTimeoutMs)
-    try {
-      const page = await listObjects(api.session, resource, {
-        metadataOnly: true,
-        limit: isCountOnly && pageNumber === 1 ? 1 : pageSize,
-        continue: token,
-        signal: AbortSignal.any([signal, timeout]),
-      })
+  let pageCount = 0
+  let timeout: AbortSignal | undefined
+  const pages = listPages(token => {
+    timeout = AbortSignal.timeout(pageTimeoutMs)
+    return listObjects(api.session, resource, {
+      metadataOnly: true,
+      limit: isCountOnly && token === '' ? 1 : pageSize,
+      continue: token,
+      signal: AbortSignal.any([signal, timeout]),
+    })
+  })
+  try {
+    for await (const page of pages) {
       stale.push(...findStale(crd, resource, page.items))
       readCount += page.items.length
-      token = page.continue
-      const remaining = token === '' ? 0 : page.remaining
-      const count = remaining === null ? null : readCount + remaining
-      if (token === '' || (isCountOnly && count !== null)) return { crd, count, gap: '', stale }
-      if (pageNumber === maxPages)
-        return {
-          crd,
-          count,
-          gap: `Only the first ${readCount.toLocaleString('en')} objects were read.`,
-          stale,
-        }
-    } catch (error) {
-      const { kind, message } = errorBody(error)
-      const reason = kind === 'denied' ? 'No permission to list the objects at the cluster scope.' : message
-      return { crd, count: null, gap: timeout.aborted ? 'The list request timed out.' : reason, stale }
+      pageCount++
+      if (page.continue === '') break
+      const count = page.remaining === null ? null : readCount + page.remaining
+      if (isCountOnly && count !== null) return { crd, count, gap: '', stale }
+      if (pageCount === maxPages) {
+        const gap = `Only the first ${readCount.toLocaleString('en')} objects were read.`
+        return { crd, count, gap, stale }
+      }
     }
+    return { crd, count: readCount, gap: '', stale }
+  } catch (error) {
+    const { kind, message } = errorBody(error)
+    const reason = kind === 'denied' ? 'No permission to list the objects at the cluster scope.' : message
+    return { crd, count: null, gap: timeout?.aborted ? 'The list request timed out.' : reason, stale }
   }
 }
 

@@ -1,4 +1,4 @@
-import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
+import { type ApiClient, listObjectPages, type OpenContexts } from '#main/cluster/api/index.ts'
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import {
   compareObjects,
@@ -62,14 +62,8 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
     objects: Map<string, KubeObject>,
     side: 'before' | 'after',
   ): Promise<void> {
-    let continueToken = ''
-    do {
-      const page = await api.list(this.#request.resource, {
-        namespace,
-        limit: pageSize,
-        continue: continueToken,
-        signal: this.signal,
-      })
+    const options = { namespace, limit: pageSize, signal: this.signal }
+    for await (const page of listObjectPages(api.session, this.#request.resource, options)) {
       for (const object of page.items) {
         const trimmed = withoutManagedFields(object)
         objects.set(keyOf(trimmed), trimmed)
@@ -82,8 +76,7 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
           'TooMany',
         )
       this.publish({ loadedCounts: { ...this.state.loadedCounts, [side]: objects.size } })
-      continueToken = page.continue
-    } while (continueToken !== '')
+    }
   }
 
   /** Without a schema, list items are matched by name. */

@@ -11,6 +11,7 @@ import { previewDeletion } from './deletion/preview.ts'
 import { explainStuckDeletion } from './deletion/stuck.ts'
 import { sendConcurrently } from './execute.ts'
 import { getDataValue, listDataKeys } from './keys.ts'
+import { describeGaps } from './listing.ts'
 import { planOperation } from './operation.ts'
 import { saveBackup } from './retire/backup.ts'
 import { readRetirement } from './retire/versions.ts'
@@ -27,7 +28,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     const api = options.contexts.get(context)
     const info = api.find(resource)
     if (info === null) throw notServedError(context, resource)
-    return { ...options, api, info, signal }
+    return { ...options, api, info, signal, gaps: new Map() }
   }
   const loadTarget = async (context: ContextId, ref: ObjectRef, signal: AbortSignal) => {
     const ctx = createContext(context, ref.resource, signal)
@@ -40,9 +41,11 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     signal: AbortSignal,
   ): Promise<PlanRequest> => {
     const ctx = createContext(context, getCommonResource(context, targets), signal)
+    const request = await planOperation(ctx, targets, operation)
     return {
       execute: sendConcurrently,
-      ...(await planOperation(ctx, targets, operation)),
+      ...request,
+      consequences: [...(request.consequences ?? []), ...describeGaps(ctx)],
       // `retryKeys` is empty for drains, retirements and collection deletes, which re-plan all targets.
       replan: (retryKeys, retrySignal) => {
         const retryTargets = targets.filter(ref => retryKeys.size === 0 || retryKeys.has(refKey(ref)))
@@ -72,7 +75,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
       // A grace period of -1 means the object's default.
       const preview = await previewDeletion(ctx, items, { propagation, grace: -1 })
       const warnings = await getParameterWarnings(ctx, items)
-      return { ...preview, consequences: [...warnings, ...preview.consequences] }
+      return { ...preview, consequences: [...warnings, ...preview.consequences, ...describeGaps(ctx)] }
     },
     'operations.saveBackup': async ({ context, ref, version, folder }, signal) => {
       const { ctx, target } = await loadTarget(context, ref, signal)

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { KeySummary } from '#shared/ipc/index.ts'
-import { kinds, podSpecOf } from '#shared/kinds/index.ts'
+import { podSpecOf } from '#shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { decodeUtf8, pluralize } from '#shared/text/index.ts'
-import { listInNamespaces } from './listing.ts'
+import { listConsumers } from './listing.ts'
 import { validateDataKeys } from './metadata.ts'
 import { consequenceIfAny, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { assertOperationSupported, type OperationContext, operationError, type Target } from './targets.ts'
@@ -151,13 +151,15 @@ export async function findConsumerPods(
   ctx: OperationContext,
   targets: readonly Target[],
 ): Promise<{ readonly readAtStart: readonly Target[]; readonly mounted: readonly Target[] }> {
-  const { items: pods } = await listInNamespaces(ctx, kinds.pod, targets)
-  const filterPods = (predicate: typeof mountsTarget) =>
-    pods.filter(pod =>
-      targets.some(target => target.ref.namespace === pod.ref.namespace && predicate(pod, target)),
-    )
-  const readAtStart = filterPods(readsAtStartup)
-  return { readAtStart, mounted: filterPods(mountsTarget).filter(pod => !readAtStart.includes(pod)) }
+  const pods = await listConsumers(
+    ctx,
+    targets,
+    (pod, target) => readsAtStartup(pod, target) || mountsTarget(pod, target),
+  )
+  const readAtStart = pods.filter(pod =>
+    targets.some(target => target.ref.namespace === pod.ref.namespace && readsAtStartup(pod, target)),
+  )
+  return { readAtStart, mounted: pods.filter(pod => !readAtStart.includes(pod)) }
 }
 
 /** Describes when consuming Pods will see the change. */

@@ -1,6 +1,8 @@
-import { type ListOptions as ApiListOptions, listObjects } from '#main/cluster/api/index.ts'
+import { type ListOptions as ApiListOptions, listObjects, listPages } from '#main/cluster/api/index.ts'
+import { missingKindState } from '#main/cluster/live/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
+import type { Consequence } from '#shared/ipc/index.ts'
 import { type GroupKind, kinds } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,
@@ -10,6 +12,7 @@ import {
   textAt,
   toRef,
 } from '#shared/kube/index.ts'
+import { createConsequence } from './requests.ts'
 import type { OperationContext, Target } from './targets.ts'
 
 interface ListOptions extends Pick<ApiListOptions, 'namespace' | 'labelSelector' | 'fieldSelector'> {
@@ -17,6 +20,10 @@ interface ListOptions extends Pick<ApiListOptions, 'namespace' | 'labelSelector'
   readonly limit?: number
   /** Reads only metadata, which is enough for owners and counts and avoids fetching sensitive data. */
   readonly metadataOnly?: boolean
+  /** The first sentence of the warning about an incomplete list. */
+  readonly gapText?: string
+  /** Set if the caller reports `listError` itself. Otherwise the error becomes a warning. */
+  readonly handlesError?: boolean
 }
 
 export interface ListResult {
@@ -40,11 +47,14 @@ export async function listByGroupKind(
   options: ListOptions = {},
 ): Promise<ListResult> {
   const info = ctx.api.findKind(group, kind)
-  if (info === null) return { items: [], total: 0, isComplete: true, listError: null }
-  return listKind(ctx, info, options)
+  if (info !== null) return listKind(ctx, info, options)
+  const missing = missingKindState(ctx.api.discovery.get(), group)
+  const listError = missing.state === 'unreadable' ? missing.error.message : null
+  if (listError !== null && !options.handlesError) addGap(ctx, kind, options, listError)
+  return { items: [], total: 0, isComplete: listError === null, listError }
 }
 
-/** Lists objects with pagination. Reports API errors in `listError` instead of throwing. */
+/** Lists objects. An API error does not throw: it is returned in `listError` and added to `ctx.gaps`. */
 export async function listKind(
   ctx: OperationContext,
   info: ListedKind,
@@ -52,31 +62,43 @@ export async function listKind(
 ): Promise<ListResult> {
   const { limit = defaultLimit } = options
   const request = { ...options, limit: Math.min(pageSize, limit), signal: ctx.signal }
-  const readPage = (overrides: ListOptions = {}) =>
-    listObjects(ctx.api.session, info, { ...request, ...overrides, continue: continueToken })
+  const countRequest = { ...request, metadataOnly: true, limit: pageSize }
   const items: Target[] = []
-  let continueToken = ''
+  const pages = listPages(token =>
+    listObjects(ctx.api.session, info, {
+      ...(items.length < limit ? request : countRequest),
+      continue: token,
+    }),
+  )
+  let total = 0
   try {
-    let remainingCount: number | null
-    do {
-      const page = await readPage()
-      items.push(...page.items.map(object => toTarget(info, object)))
-      continueToken = page.continue
-      remainingCount = continueToken === '' ? 0 : page.remaining
-    } while (continueToken !== '' && items.length < limit)
-    const isComplete = continueToken === ''
-    let total = items.length + (remainingCount ?? 0)
-    // The API server omits remainingItemCount when a selector is used.
-    while (remainingCount === null && continueToken !== '') {
-      const page = await readPage({ metadataOnly: true, limit: pageSize })
+    for await (const page of pages) {
+      if (items.length < limit) items.push(...page.items.map(object => toTarget(info, object)))
       total += page.items.length
-      continueToken = page.continue
+      // With a selector, the API server omits remainingItemCount, so the other pages must be counted.
+      if (items.length >= limit && page.continue !== '' && page.remaining !== null) {
+        total += Math.max(1, page.remaining)
+        break
+      }
     }
-    return { items, total, isComplete, listError: null }
   } catch (error) {
     if (!isAppError(error) || ctx.signal.aborted) throw error
-    return { items, total: items.length, isComplete: false, listError: error.body.message }
+    if (!options.handlesError) addGap(ctx, info.kind, options, error.message)
+    return { items, total: items.length, isComplete: false, listError: error.message }
   }
+  const isComplete = total === items.length
+  if (!isComplete && options.limit === undefined)
+    addGap(ctx, info.kind, options, `Only ${items.length} of ${total} ${info.resource} were checked.`)
+  return { items, total, isComplete, listError: null }
+}
+
+function addGap(ctx: OperationContext, kind: string, { gapText }: ListOptions, reason: string): void {
+  ctx.gaps.set(gapText ?? `Could not check all ${kind} objects.`, reason)
+}
+
+/** Warns about each list that was incomplete, so that it is not mistaken for an empty one. */
+export function describeGaps({ gaps }: OperationContext): readonly Consequence[] {
+  return [...gaps].map(([text, reason]) => createConsequence('warning', `${text} ${reason}`))
 }
 
 /** Sets `kind` and `apiVersion`, which list items either omit or report as PartialObjectMetadata. */
@@ -111,7 +133,11 @@ export async function listInNamespaces(
 
 export async function listNodePods(ctx: OperationContext, nodes: readonly Target[], metadataOnly = false) {
   const list = ({ ref }: Target) =>
-    listByGroupKind(ctx, kinds.pod, { fieldSelector: `spec.nodeName=${ref.name}`, metadataOnly })
+    listByGroupKind(ctx, kinds.pod, {
+      fieldSelector: `spec.nodeName=${ref.name}`,
+      metadataOnly,
+      handlesError: true,
+    })
   return mergeListResults(await mapConcurrent(nodes, 4, list))
 }
 
@@ -121,7 +147,7 @@ export async function listConsumers(
   targets: readonly Target[],
   uses: (pod: Target, target: Target) => boolean,
 ): Promise<readonly Target[]> {
-  const { items } = await listInNamespaces(ctx, kinds.pod, targets)
+  const { items } = await listInNamespaces(ctx, kinds.pod, targets, { gapText: 'Use by Pods is unknown.' })
   return items.filter(pod =>
     targets.some(target => target.ref.namespace === pod.ref.namespace && uses(pod, target)),
   )

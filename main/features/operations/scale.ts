@@ -120,7 +120,9 @@ async function getAutoscalerWarnings(
   replicas: number,
 ): Promise<readonly Consequence[]> {
   const kind = { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }
-  const { items: hpas } = await listInNamespaces(ctx, kind, targets)
+  const { items: hpas } = await listInNamespaces(ctx, kind, targets, {
+    gapText: 'Could not check whether an HPA will change the replicas again.',
+  })
   return targets.flatMap(target =>
     hpas
       .filter(({ object }) => scalesTarget(object, target))

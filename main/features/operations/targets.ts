@@ -11,6 +11,8 @@ export interface OperationContext {
   readonly info: ResourceInfo
   readonly clock: Clock
   readonly watches: Pick<Watches, 'objects'>
+  /** What a failed list left unknown, and the reason. Each entry becomes a warning. */
+  readonly gaps: Map<string, string>
   /** Cancels planning. */
   readonly signal: AbortSignal
 }

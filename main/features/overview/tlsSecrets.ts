@@ -1,4 +1,4 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, listObjectPages } from '#main/cluster/api/index.ts'
 import type { ClusterCertificate, TlsSecretCertificates } from '#shared/ipc/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { readCertificate } from './certificates.ts'
@@ -22,14 +22,9 @@ export async function listTlsCertificates(
   const items: ClusterCertificate[] = []
   const undecodable: string[] = []
   let secretCount = 0
-  let continueToken = ''
-  do {
-    const page = await api.list(resource, {
-      fieldSelector: `type=${tlsType}`,
-      limit: pageSize,
-      continue: continueToken,
-      signal,
-    })
+  let isComplete = false
+  const options = { fieldSelector: `type=${tlsType}`, limit: pageSize, signal }
+  for await (const page of listObjectPages(api.session, resource, options)) {
     for (const object of page.items) {
       if (textAt(object, 'type') !== tlsType) continue
       secretCount++
@@ -38,14 +33,15 @@ export async function listTlsCertificates(
         undecodable.push(`${textAt(object, 'metadata', 'namespace')}/${object.metadata.name}`)
       else items.push(entry)
     }
-    continueToken = page.continue
-  } while (continueToken !== '' && secretCount < maxSecrets)
+    isComplete = page.continue === ''
+    if (secretCount >= maxSecrets) break
+  }
   items.sort((a, b) => a.notAfter - b.notAfter)
   return {
     items,
     secretCount,
     undecodable: undecodable.slice(0, maxUndecodableNames),
-    isComplete: continueToken === '',
+    isComplete,
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Buffer } from 'node:buffer'
-import { type ApiClient, readUpTo } from '#main/cluster/api/index.ts'
+import { type ApiClient, listPages, readUpTo } from '#main/cluster/api/index.ts'
 import { listRequest, TimeSlicer } from '#main/cluster/watch/index.ts'
 import { type AppError, appError } from '#shared/errors/index.ts'
 import { at, listAt, type ResourceInfo, stringMapAt, textAt, tryParseJson } from '#shared/kube/index.ts'
@@ -25,8 +25,7 @@ export async function* listMetadata(
   const target = { resource, namespace, labelSelector: '', fieldSelector: '' }
   const listOptions = { target, format: 'metadata', isNamespaced: resource.namespaced, signal } as const
   let pageSize = jsonPageSize
-  let continueToken = ''
-  do {
+  const pages = listPages(async continueToken => {
     const request = listRequest(listOptions, pageSize, continueToken)
     const response = await api.session.request({
       ...request,
@@ -37,7 +36,9 @@ export async function* listMetadata(
     const body = await readUpTo(response.body, Number.POSITIVE_INFINITY)
     if (timeSlicer.shouldYield()) await timeSlicer.pause()
     if (isProtobuf(body)) pageSize = protobufPageSize
-    const page = isProtobuf(body) ? decodeMetadataList(body) : decodeJsonList(body)
+    return isProtobuf(body) ? decodeMetadataList(body) : decodeJsonList(body)
+  })
+  for await (const page of pages) {
     const entries: ObjectEntry[] = []
     for (const entry of page.entries) {
       if (entry.name !== '') entries.push(entry)
@@ -45,9 +46,7 @@ export async function* listMetadata(
     }
     signal.throwIfAborted()
     yield entries
-    if (continueToken !== '' && page.continue === continueToken) throw invalidListError()
-    continueToken = page.continue
-  } while (continueToken !== '')
+  }
 }
 
 function decodeJsonList(body: Buffer): MetadataPage {

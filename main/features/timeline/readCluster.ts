@@ -7,7 +7,7 @@ import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { Fact } from './facts.ts'
 import { foldFacts } from './fold.ts'
 import { readWrites } from './objects.ts'
-import { type Cluster, listPages, readSystemNamespace } from './requests.ts'
+import { type Cluster, listKind, readSystemNamespace } from './requests.ts'
 
 interface Query {
   readonly from: number
@@ -41,7 +41,7 @@ export async function readCluster({ api, runJob }: Cluster, query: Query): Promi
     const format = fullKindPattern.test(`${info.group}/${info.kind}`) ? 'objects' : 'metadata'
     const parse = (body: Uint8Array) => runJob('readFacts', body, { info, from: query.from, controlPlane })
     let count = 0
-    for await (const page of listPages(api, { ...query, info, format, parse })) {
+    for await (const page of listKind(api, { ...query, info, format, parse })) {
       if (facts.push(...page.items) > maxFacts) {
         facts.sort((a, b) => b.time - a.time).length = maxFacts
         namesByReason.set('There are too many. Select a namespace or a shorter time.', ['changes'])

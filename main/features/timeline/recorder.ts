@@ -8,7 +8,7 @@ import type { Discovery, TimeSpan } from '#shared/ipc/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { digest, fingerprintOf } from './content.ts'
 import type { KindUpdate, SavedObject } from './history.ts'
-import { type Cluster, listPages, readSystemNamespace, toServerTime } from './requests.ts'
+import { type Cluster, listKind, readSystemNamespace, toServerTime } from './requests.ts'
 
 interface RecorderOptions extends Cluster {
   readonly watches: Watches
@@ -187,7 +187,7 @@ export class Recorder {
       const parse = (body: Uint8Array) => runJob('savePage', folder, body, info)
       for (const [namespace = '', name] of keys?.map(key => key.split('/')) ?? [[]]) {
         const query = { info, namespace, name, parse, signal: this.#controller.signal }
-        for await (const { items } of listPages(api, { ...query, format: 'objects' })) objects.push(...items)
+        for await (const { items } of listKind(api, { ...query, format: 'objects' })) objects.push(...items)
       }
       updates.push({ kindKey, keys, objects, readAt })
     }

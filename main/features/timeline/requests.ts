@@ -1,4 +1,4 @@
-import { type ApiClient, readUpTo } from '#main/cluster/api/index.ts'
+import { type ApiClient, listPages, readUpTo } from '#main/cluster/api/index.ts'
 import { listRequest, nameSelector, type WatchFormat } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
@@ -22,7 +22,7 @@ interface ListQuery<Item> {
 }
 
 /** Lists a kind, and parses each response before it requests the next. @throws AppError */
-export async function* listPages<Item>(api: ApiClient, query: ListQuery<Item>): AsyncGenerator<Page<Item>> {
+export function listKind<Item>(api: ApiClient, query: ListQuery<Item>): AsyncGenerator<Page<Item>> {
   const { info, namespace, name } = query
   const target = {
     resource: info,
@@ -31,14 +31,11 @@ export async function* listPages<Item>(api: ApiClient, query: ListQuery<Item>): 
     fieldSelector: name ? nameSelector(name) : '',
   }
   const limit = info.kind === 'CustomResourceDefinition' ? 20 : 500 // A CRD can be a megabyte.
-  let token = ''
-  do {
+  return listPages(async token => {
     const request = listRequest({ ...query, target, isNamespaced: info.namespaced }, limit, token)
     const response = await api.session.request({ ...request, whenThrottled: 'wait', idleTimeoutMs: 20_000 })
-    const page = await query.parse(await readUpTo(response.body, Number.POSITIVE_INFINITY))
-    yield page
-    token = page.continue
-  } while (token !== '')
+    return query.parse(await readUpTo(response.body, Number.POSITIVE_INFINITY))
+  })
 }
 
 /** The API server creates this Namespace once, so it identifies the cluster. Null if forbidden or missing. */

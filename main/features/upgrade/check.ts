@@ -1,4 +1,4 @@
-import { type ApiClient, listObjects } from '#main/cluster/api/index.ts'
+import { type ApiClient, listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
 import { missingKindState } from '#main/cluster/live/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
@@ -30,11 +30,6 @@ interface ListOptions {
   readonly keepVersion?: boolean
 }
 
-export interface Page {
-  readonly items: readonly KubeObject[]
-  readonly remaining: number | null
-}
-
 /** Small enough that parsing a page does not stall the main process. */
 const pageSize = 250
 
@@ -45,28 +40,24 @@ export function recordFailure(check: Check, subject: string, error: unknown): vo
 }
 
 /** Lists a resource without keeping it in memory. A failure ends the list and marks the check as incomplete. */
-export async function* listPages(
+export async function* listForCheck(
   check: Check,
   resource: Resource,
   options: ListOptions,
-): AsyncGenerator<Page, undefined> {
+): AsyncGenerator<ObjectList, undefined> {
   const { api, signal } = check
   const name = [resource.resource, resource.group].filter(Boolean).join('.')
-  let token = ''
   try {
-    do {
-      const page = await listObjects(api.session, resource, {
-        ...options,
-        limit: pageSize,
-        continue: token,
-        signal,
-      })
+    for await (const page of listObjectPages(api.session, resource, {
+      ...options,
+      limit: pageSize,
+      signal,
+    })) {
       // Only a list that was exported from an API server can be complete.
       const isExported = page.items.length > 0 && page.items.every(item => item.metadata.creationTimestamp)
       if (check.isPartial && !isExported) check.incomplete.add(`The snapshot may not include all ${name}.`)
       yield page
-      token = page.continue
-    } while (token !== '')
+    }
   } catch (error) {
     recordFailure(check, name, error)
   }
@@ -86,7 +77,7 @@ export async function listKind(
     return []
   }
   const targets: Target[] = []
-  for await (const { items } of listPages(check, info, {
+  for await (const { items } of listForCheck(check, info, {
     namespace: info.namespaced ? namespace : '',
     metadataOnly,
   }))

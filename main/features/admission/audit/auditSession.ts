@@ -1,4 +1,4 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
 import type { SnapshotChecks } from '#main/cluster/live/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
@@ -50,8 +50,6 @@ const cancelGraceMs = 400
 /** Target batch duration. The batch size halves above `max` and doubles below `min`. */
 const batchDurationMs = { min: 100, max: 300 }
 const countConcurrency = 4
-
-type Page = Awaited<ReturnType<ApiClient['list']>>
 
 let lastAuditId = 0
 
@@ -426,12 +424,12 @@ export class AuditSession {
 
   async #auditResource(info: ResourceInfo): Promise<void> {
     for (const namespace of this.#getNamespaces(info)) {
-      let pendingPage: Promise<Page | null> | null = this.#readPage(info, namespace, '')
-      while (pendingPage !== null) {
-        const page: Page | null = await pendingPage
-        if (page === null) break
+      const options = { namespace, limit: pageSize, signal: this.#readController.signal }
+      const pages = listObjectPages(this.#options.api.session, info, options)
+      let pendingPage = this.#nextPage(info, pages)
+      for (let page = await pendingPage; page !== null; page = await pendingPage) {
         // Prefetch the next page while this one is evaluated.
-        pendingPage = page.continue === '' ? null : this.#readPage(info, namespace, page.continue)
+        pendingPage = this.#nextPage(info, pages)
         await this.#evaluate(page.items)
       }
     }
@@ -465,11 +463,11 @@ export class AuditSession {
     else if (durationMs < batchDurationMs.min) this.#batchSize = Math.min(pageSize, this.#batchSize * 2)
   }
 
-  /** Returns null if the page cannot be read, and records the error to mark the audit as incomplete. */
-  #readPage(info: ResourceInfo, namespace: string, token: string): Promise<Page | null> {
-    const { signal } = this.#readController
-    const pendingPage = this.#options.api
-      .list(info, { namespace, limit: pageSize, continue: token, signal })
+  /** Returns null at the end of the list, or after an error, which marks the audit as incomplete. */
+  #nextPage(info: ResourceInfo, pages: AsyncIterator<ObjectList, undefined>): Promise<ObjectList | null> {
+    const pendingPage = pages
+      .next()
+      .then(({ value }) => value ?? null)
       .catch((error: unknown) => {
         if (!isAppError(error) || isCanceled(error)) throw error
         const isEngineOnly = this.#progress?.engineResources.includes(`${info.group}/${info.resource}`)

@@ -50,7 +50,12 @@ export async function findDependents(ctx: OperationContext, targets: readonly Ta
   )
   const lists = await mapConcurrent(queries, listConcurrency, async ({ info, namespace }) => ({
     info,
-    ...(await listKind(ctx, info, { namespace, metadataOnly: true, limit: maxObjectsPerKind })),
+    ...(await listKind(ctx, info, {
+      namespace,
+      metadataOnly: true,
+      limit: maxObjectsPerKind,
+      handlesError: true,
+    })),
   }))
   const objects = lists.flatMap(({ items }) => items)
   const { deleted, retained } = await simulateGc(ctx, targets, objects)

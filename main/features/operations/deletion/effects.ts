@@ -96,7 +96,12 @@ const namespaceEffects: EffectFn = async (ctx, targets) => {
   const results = await mapConcurrent(targets.slice(0, maxNamespaces), 1, async ({ ref: { name } }) => {
     const listings = await mapConcurrent(resources, 6, async info => ({
       info,
-      ...(await listKind(ctx, info, { namespace: name, metadataOnly: true, limit: maxObjectsPerKind })),
+      ...(await listKind(ctx, info, {
+        namespace: name,
+        metadataOnly: true,
+        limit: maxObjectsPerKind,
+        handlesError: true,
+      })),
     }))
     return {
       consequences: [describeContents(name, listings), ...(await getNamespacePvcEffects(ctx, name))],
@@ -138,7 +143,11 @@ async function getNamespacePvcEffects(
   ctx: OperationContext,
   namespace: string,
 ): Promise<readonly Consequence[]> {
-  const pvcs = await listByGroupKind(ctx, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
+  const pvcs = await listByGroupKind(
+    ctx,
+    { group: '', kind: 'PersistentVolumeClaim' },
+    { namespace, handlesError: true },
+  )
   return [
     ...(await describeDataLoss(ctx, pvcs.items)),
     ...warnIfUnreadable(pvcs, "Data in the namespace's PVCs may be lost."),
@@ -153,7 +162,7 @@ async function describeDataLoss(
   const info = ctx.api.findKind('', 'PersistentVolume')
   const bound = pvcs.filter(({ object }) => textAt(object, 'spec', 'volumeName') !== '')
   if (info === null || bound.length === 0) return []
-  const { items, listError } = await listKind(ctx, info)
+  const { items, listError } = await listKind(ctx, info, { handlesError: true })
   const policyOf = ({ object }: Target): string => {
     const name = textAt(object, 'spec', 'volumeName')
     const volume = items.find(({ ref }) => ref.name === name)
@@ -276,7 +285,11 @@ const crdEffects: EffectFn = async (ctx, targets) => {
     const groupKind = { group: textAt(target.object, 'spec', 'group'), kind }
     if (ctx.api.findKind(groupKind.group, kind) === null)
       return { target, kind, items: [], total: 0, listError: 'the CRD has no served version.' }
-    const list = await listByGroupKind(ctx, groupKind, { metadataOnly: true, limit: maxObjectsPerKind })
+    const list = await listByGroupKind(ctx, groupKind, {
+      metadataOnly: true,
+      limit: maxObjectsPerKind,
+      handlesError: true,
+    })
     return { target, kind, ...list }
   })
   const consequences = results.map(({ target, kind, items, total, listError }) => {

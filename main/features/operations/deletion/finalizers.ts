@@ -96,7 +96,11 @@ export class FinalizerInspector {
 
   async #readWorkloads(): Promise<readonly Target[]> {
     const lists = await Promise.all(
-      longRunningWorkloads.map(kind => listByGroupKind(this.#ctx, kind, { limit: 2000 })),
+      longRunningWorkloads.map(kind =>
+        listByGroupKind(this.#ctx, kind, {
+          gapText: 'Could not look for the controllers of the finalizers.',
+        }),
+      ),
     )
     return lists.flatMap(({ items }) => items)
   }

@@ -9,8 +9,9 @@ export async function getParameterWarnings(
   ctx: OperationContext,
   targets: readonly Target[],
 ): Promise<Consequence[]> {
+  // The impact section of the review that follows reports unreadable policies.
   const listAdmissionKind = (kind: string) =>
-    listByGroupKind(ctx, { group: 'admissionregistration.k8s.io', kind })
+    listByGroupKind(ctx, { group: 'admissionregistration.k8s.io', kind }, { handlesError: true })
   const lookups = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'].map(async kind => {
     const [policies, { items }] = await Promise.all([
       listAdmissionKind(kind),

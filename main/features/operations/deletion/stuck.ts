@@ -4,7 +4,14 @@ import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import { findCondition, formatAge, listAt, numberAt, ownValue, textAt, toRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { getDeletableKinds, listByGroupKind, listConsumers, listKind, usesPvc } from '../listing.ts'
+import {
+  describeGaps,
+  getDeletableKinds,
+  listByGroupKind,
+  listConsumers,
+  listKind,
+  usesPvc,
+} from '../listing.ts'
 import { consequenceIfAny, createConsequence } from '../requests.ts'
 import { kindKey, type OperationContext, type Target } from '../targets.ts'
 import { findDependents } from './dependents.ts'
@@ -26,6 +33,7 @@ export async function explainStuckDeletion(
   const causes = [
     ...((await blockerFinders[kindKey(ctx.info)]?.(ctx, target)) ?? []),
     ...(finalizerNames.includes('foregroundDeletion') ? await findDependentBlockers(ctx, target) : []),
+    ...describeGaps(ctx),
   ]
   return { finalizers, causes }
 }
@@ -93,7 +101,7 @@ async function listUnavailableApiServices(ctx: OperationContext): Promise<readon
 async function listRemainingObjects(ctx: OperationContext, namespace: string): Promise<readonly Target[]> {
   const resources = getDeletableKinds(ctx).filter(({ namespaced }) => namespaced)
   const lists = await mapConcurrent(resources, 6, info =>
-    listKind(ctx, info, { namespace, metadataOnly: true, limit: 50 }),
+    listKind(ctx, info, { namespace, metadataOnly: true, limit: 50, gapText: 'More objects may remain.' }),
   )
   return lists.flatMap(({ items }) => items)
 }

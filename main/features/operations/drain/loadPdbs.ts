@@ -6,7 +6,9 @@ import type { OperationContext, Target } from '../targets.ts'
 /** Loads the PDBs in the Pods' namespaces. */
 export async function loadPdbs(ctx: OperationContext, pods: readonly Target[]): Promise<PdbState> {
   const kind = { group: 'policy', kind: 'PodDisruptionBudget' }
-  const { items: all, listError } = await listInNamespaces(ctx, kind, pods)
+  const { items: all, listError } = await listInNamespaces(ctx, kind, pods, {
+    gapText: 'Could not list PodDisruptionBudgets. They still apply to evictions.',
+  })
   const degraded = all.filter(pdb => {
     const { allowed, healthy, expected } = getPdbStatus(pdb)
     return allowed === 0 && healthy < expected

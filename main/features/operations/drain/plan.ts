@@ -11,7 +11,6 @@ import {
   evaluateEviction,
   formatPdbRule,
   getDisruptionsAllowed,
-  type PdbState,
 } from '#shared/apiserver/eviction/pdb.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
@@ -21,7 +20,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { listByGroupKind } from '../listing.ts'
 import { cordonRequest, isCordoned } from '../nodes.ts'
 import { createEvictionRequest, unmanagedPodWarnings } from '../pods.ts'
-import { consequenceIfAny, createConsequence, formatTitle, type Planner, warningIf } from '../requests.ts'
+import { consequenceIfAny, createConsequence, formatTitle, type Planner } from '../requests.ts'
 import {
   assertOperationSupported,
   type OperationContext,
@@ -83,7 +82,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
     consequences: [
       ...describeEvictions(evictable, toCordon),
       ...describeSkipped(evaluated),
-      ...describePdbBlocks(evaluated, pdbs),
+      ...describePdbBlocks(evaluated),
       ...unmanagedPodWarnings(evictable.map(({ pod }) => pod)),
       ...describeDataLoss(evictable),
       ...targets.missing.map(({ ref, error }) =>
@@ -190,10 +189,7 @@ function describeSkipped(evaluated: readonly ClassifiedPod[]): readonly Conseque
 }
 
 /** Describes the Pods that PDBs block or delay, grouped by reason. */
-function describePdbBlocks(
-  evaluated: readonly ClassifiedPod[],
-  { listError }: PdbState,
-): readonly Consequence[] {
+function describePdbBlocks(evaluated: readonly ClassifiedPod[]): readonly Consequence[] {
   const candidates = evaluated.filter(({ skipReason }) => skipReason === null)
   const affected = candidates.flatMap(({ pod, verdict }) =>
     verdict.type === 'allowed' ? [] : { pod, ...verdict },
@@ -206,10 +202,6 @@ function describePdbBlocks(
       return createConsequence(isUnsatisfiable ? 'danger' : 'warning', `${summary} ${text}`, pods)
     }),
     ...describePdbLimits(candidates),
-    ...warningIf(
-      listError !== null,
-      `Could not list PodDisruptionBudgets. The API server still enforces them. ${listError}`,
-    ),
   ]
 }
 

@@ -1,4 +1,4 @@
-import { type ApiClient, getRequestBudget, listObjects } from '#main/cluster/api/index.ts'
+import { type ApiClient, getRequestBudget, listObjectPages } from '#main/cluster/api/index.ts'
 import { type Clock, mapConcurrent, type Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
@@ -123,28 +123,28 @@ export class KindScan {
     this.#timer = budget.after(index === 0 ? rescanAfterMs : 0, 1, () => void scanNext())
   }
 
-  async #read(
-    info: ResourceInfo,
-    continueToken = '',
-    ownerUids = new Set<string>(this.resultOf(info)?.ownerUids),
-  ): Promise<void> {
+  async #read(info: ResourceInfo): Promise<void> {
     if (this.#abortController.signal.aborted) return
     try {
-      const page = await listObjects(this.#api.session, info, {
+      const pages = listObjectPages(this.#api.session, info, {
         namespace: this.#namespace,
         limit: pageSizes[this.#purpose],
-        continue: continueToken,
         metadataOnly: true,
         purpose: `list ${info.resource}`,
         signal: this.#abortController.signal,
       })
-      const { items, remaining, continue: token } = page
-      const owners = items.flatMap(item => listAt(item, 'metadata', 'ownerReferences'))
-      for (const owner of owners) ownerUids.add(textAt(owner, 'uid'))
-      // After the first pass, read only one page, to stay within the rate limit.
-      if (this.#purpose === 'owners' && token !== '' && !this.isComplete)
-        return await this.#read(info, token, ownerUids)
-      this.#results.set(resourceKey(info), { count: items.length + (remaining ?? 0), ownerUids, error: null })
+      const ownerUids = new Set<string>(this.resultOf(info)?.ownerUids)
+      let readCount = 0
+      let remainingCount = 0
+      for await (const { items, remaining } of pages) {
+        const owners = items.flatMap(item => listAt(item, 'metadata', 'ownerReferences'))
+        for (const owner of owners) ownerUids.add(textAt(owner, 'uid'))
+        readCount += items.length
+        remainingCount = remaining ?? 0
+        // After the first pass, read only one page, to stay within the rate limit.
+        if (this.#purpose !== 'owners' || this.isComplete) break
+      }
+      this.#results.set(resourceKey(info), { count: readCount + remainingCount, ownerUids, error: null })
     } catch (error) {
       if (isCanceled(error)) return
       if (!isAppError(error)) throw error

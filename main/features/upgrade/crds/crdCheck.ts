@@ -12,7 +12,7 @@ import type {
 } from '#shared/ipc/index.ts'
 import { type CrdVersions, crdRef } from '#shared/kinds/index.ts'
 import { getMinorOrNewest, type KubeObject, textAt, toRef } from '#shared/kube/index.ts'
-import { type Check, linkTo, listPages, recordFailure, requireManagedFields } from '../check.ts'
+import { type Check, linkTo, listForCheck, recordFailure, requireManagedFields } from '../check.ts'
 import { findDependents } from './dependents.ts'
 import type { Job, RunJob } from './jobs.ts'
 import { mergeIssues } from './objectNotes.ts'
@@ -119,10 +119,10 @@ export class CrdCheck {
       keepVersion: check.isSnapshot,
     }
     const otherLists = otherVersions.map(other =>
-      listPages(check, { group, resource, version: other }, options),
+      listForCheck(check, { group, resource, version: other }, options),
     )
     const issues: UpgradeIssue[] = []
-    for await (const { items, remaining } of listPages(check, { group, resource, version }, options)) {
+    for await (const { items, remaining } of listForCheck(check, { group, resource, version }, options)) {
       const converted = await Promise.all(
         otherLists.map(async list => (await list.next()).value?.items ?? []),
       )

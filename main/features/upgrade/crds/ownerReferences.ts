@@ -1,7 +1,7 @@
 import { mapConcurrent } from '#shared/async/index.ts'
 import type { UpgradeIssue } from '#shared/ipc/index.ts'
 import { objectsAt, stringOf, toRef } from '#shared/kube/index.ts'
-import { type Check, linkTo, listPages } from '../check.ts'
+import { type Check, linkTo, listForCheck } from '../check.ts'
 import { mergeIssues } from './objectNotes.ts'
 import type { Removals } from './removals.ts'
 
@@ -24,7 +24,7 @@ export async function findOrphans(check: Check, crds: readonly Removals[]): Prom
   const issues = await mapConcurrent(kinds, concurrency, async info => {
     const found: UpgradeIssue[] = []
     const options = { namespace: info.namespaced ? check.namespace : '', metadataOnly: true }
-    for await (const { items } of listPages(scan, info, options))
+    for await (const { items } of listForCheck(scan, info, options))
       for (const { metadata } of items)
         for (const { apiVersion, kind } of objectsAt(metadata, 'ownerReferences')) {
           const owner = `${stringOf(apiVersion)} ${stringOf(kind)}`

@@ -1,4 +1,4 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, listObjectPages } from '#main/cluster/api/index.ts'
 import type { Clock, Unsubscribe } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { detectEndpoint, type PrometheusEndpoint, sortEndpoints } from './products.ts'
@@ -98,14 +98,12 @@ export class PrometheusSearch {
 
   async #listEndpoints(namespace: string): Promise<readonly PrometheusEndpoint[]> {
     const endpoints: PrometheusEndpoint[] = []
-    let continueToken = ''
-    for (let page = 0; page < maxPages; page++) {
-      const { signal } = this.#abortController
-      const options = { namespace, limit: pageSize, continue: continueToken, signal }
-      const list = await this.#api.list(serviceResource, options)
+    const options = { namespace, limit: pageSize, signal: this.#abortController.signal }
+    let pageCount = 0
+    for await (const list of listObjectPages(this.#api.session, serviceResource, options)) {
       endpoints.push(...list.items.map(detectEndpoint).filter(endpoint => endpoint !== null))
-      continueToken = list.continue
-      if (continueToken === '') break
+      pageCount++
+      if (pageCount === maxPages) break
     }
     return endpoints
   }
