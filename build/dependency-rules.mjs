@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path'
  */
 const layers = {
   main: ['platform', 'cluster offline', 'features', 'engine', 'hosts', 'cli'],
-  'main/platform': ['settings workers'],
+  'main/platform': ['files', 'settings workers'],
   'main/cluster': ['kubeconfig', 'session', 'api', 'watch channels', 'live'],
   'main/offline': ['simulator', 'sample', 'snapshot'],
   'main/features': ['writes'],

@@ -9,7 +9,6 @@ import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
-import { printUnmatchedReadOnlyEntries } from './readOnlyNotes.ts'
 import type { OpenedSource } from './session.ts'
 import { hangingIndent, oneLine, printError } from './terminal.ts'
 
@@ -43,8 +42,6 @@ async function apply(options: ApplyOptions): Promise<void> {
   const succeeded = await withPlan(options, async (steps, plan, source) => {
     if (needsPrompt) for (const line of steps.flatMap(formatDiff)) console.log(line)
     plan.consequences.forEach(printConsequence)
-    const { settings, kubeconfig } = source.engine
-    if (!plan.isReadOnly) printUnmatchedReadOnlyEntries(settings.get(), kubeconfig.list.get().contexts)
     for (const step of steps) if (step.problem === undefined) console.log(oneLine(formatPreview(step)))
     if (isDryRun) await printImpact(source, plan)
     const isRejected = steps.some(({ problem }) => problem !== undefined)

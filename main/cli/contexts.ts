@@ -1,8 +1,8 @@
+import { describeUnmatchedReadOnly } from '#main/cluster/kubeconfig/index.ts'
 import { withLegacyKeys } from '#main/platform/diagnostics/releasedJson.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { alignColumns } from './columns.ts'
 import { startEngine } from './engine.ts'
-import { printUnmatchedReadOnlyEntries } from './readOnlyNotes.ts'
 
 export interface ContextsOptions {
   readonly kubeconfig?: string
@@ -27,7 +27,8 @@ export async function listContexts(options: ContextsOptions): Promise<void> {
     console.error(`The current context “${missingCurrent}” was not found in any kubeconfig.`)
   if (entries.length === 0)
     console.error('No contexts found in any kubeconfig. Run `gatehouse serve` to try the sample cluster.')
-  printUnmatchedReadOnlyEntries(engine.settings.get(), contexts)
+  for (const note of describeUnmatchedReadOnly(engine.settings.get(), contexts))
+    console.error(`note: ${note}`)
   await engine.close()
 }
 

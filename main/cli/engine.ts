@@ -6,7 +6,18 @@ import { version } from './version.ts'
 export async function startEngine(options: Omit<EngineOptions, 'host' | 'version'>): Promise<Engine> {
   const engine = await createEngine({ host: 'serve', version, ...options })
   warnAboutSettings(engine.settingsProblem)
+  printStorageWarnings(engine.storageWarnings)
   return engine
+}
+
+function printStorageWarnings(warnings: Engine['storageWarnings']): void {
+  let printedCount = 0
+  const print = (): void => {
+    for (const message of warnings.get().slice(printedCount)) console.error(`warning: ${oneLine(message)}`)
+    printedCount = warnings.get().length
+  }
+  print()
+  warnings.subscribe(print)
 }
 
 /** Prints the current problem with the settings file, and each later one. */

@@ -16,8 +16,6 @@ export function isClosedOutput({ isTTY }: NodeJS.WriteStream, { code = '' }: Nod
 export function reportOutputErrors(stream: NodeJS.WriteStream & { readonly fd: number }): void {
   const { fd } = stream
   if (!((stream as object) instanceof Socket)) {
-    // Node ignores this signal, but write-file-atomic restores its default, which kills the process.
-    process.on('SIGXFSZ', () => undefined)
     // For files, Node ignores short writes. `writeFileSync` continues until it is done or fails.
     stream._write = (chunk: Buffer, _encoding, done): void => {
       try {

@@ -64,6 +64,7 @@ export interface Engine
   readonly handlers: EngineHandlers
   readonly settings: ReadonlyObservable<Settings>
   readonly settingsProblem: SettingsStore['problem']
+  readonly storageWarnings: ReadonlyObservable<readonly string[]>
   readonly traces: TraceService
   /** All cluster writes go through this service. */
   readonly writes: Writes
@@ -96,6 +97,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
     log,
     settings: settings.value,
     settingsProblem: settings.problem,
+    storageWarnings: services.storageWarnings,
     kubeconfig,
     contexts,
     signIns,
@@ -123,7 +125,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...createPlanImpactHandlers(services, writeServices.writes, upgrade),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),
-      ...settingsHandlers(settings, {
+      ...settingsHandlers(settings, services.storageWarnings, {
         ...{ settingsFile, logFile, pastedFolder: join(folder, 'kubeconfigs') },
         ...writeServices.storage,
         ...timeline.storage,
@@ -264,6 +266,8 @@ function createWriteServices(
   const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
     contextLabel: context => kubeconfig.find(context)?.label ?? contextName(context),
+    listContexts: () => kubeconfig.list.get().contexts,
+    warnAboutStorage: deps.warnAboutStorage,
     defaultNamespaceOf: context => getDefaultNamespace(kubeconfig, context),
     watchObject: objects.watch,
     getCachedObject: objects.getCached,

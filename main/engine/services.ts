@@ -25,6 +25,7 @@ import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import { collectSecrets } from '#main/platform/diagnostics/collectSecrets.ts'
 import { createDiagnostics, type Diagnostics } from '#main/platform/diagnostics/create.ts'
 import type { Log } from '#main/platform/diagnostics/log.ts'
+import { createStorageWarnings } from '#main/platform/files/damagedData.ts'
 import { Opa } from '#main/platform/opa/opa.ts'
 import { createContextUsage } from '#main/platform/settings/contextUsage.ts'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
@@ -105,6 +106,7 @@ export async function createServices(options: EngineOptions) {
   return {
     ...base,
     ...paths,
+    ...createStorageWarnings(message => log.warn('storage', { error: message })),
     ...createSnapshotChecks(snapshots),
     contextDeps,
     contexts,

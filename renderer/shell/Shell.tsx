@@ -30,6 +30,7 @@ import { usePersistRail } from './rail.ts'
 import { SectionTabs } from './SectionTabs.tsx'
 import styles from './Shell.module.css'
 import { StatusBar } from './StatusBar.tsx'
+import { StorageBanner } from './StorageBanner.tsx'
 import { TabBar } from './TabBar.tsx'
 import { TopBar } from './TopBar.tsx'
 import { usePersistTabs } from './tabStore.ts'
@@ -70,6 +71,7 @@ export function Shell() {
           <TopBar context={context} onOpen={opener.open} onSearch={showPalette} />
           {connection.status === 'disconnected' && <DisconnectedBanner since={connection.since} />}
           <SettingsProblemBanner />
+          <StorageBanner />
           <div className={styles.middle}>
             {context !== null && <ClusterNav context={context} address={address} />}
             <ContextOpener value={backgroundOpener.open}>

@@ -156,6 +156,8 @@ export const settings = {
   'settings.get': stateStream<Settings>()(noParams, noParams),
   /** The error from loading or saving the settings file, or null. */
   'settings.problem': stateStream<AppErrorBody | null>()(noParams, noParams),
+  /** Drafts, change history and timelines that are damaged or could not be saved. */
+  'settings.storageWarnings': stateStream<readonly string[]>()(noParams, noParams),
   'settings.change': method<null>()(settingsSchema.partial()),
   /** Saves the tabs or dock of one window without touching those of the others. */
   'settings.saveLayout': method<null>()(layoutSchema.partial().extend({ window: z.int().min(0) })),

@@ -1,10 +1,11 @@
 /** Makes changes with the real kubectl and Helm, and expects exactly one row for each. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, expect, it } from 'vitest'
 import type { ClusterTimeline } from '#shared/ipc/index.ts'
+import { startProxy } from '../cluster/harness/index.ts'
 import { hasHelm, runHelm } from '../support/realistic/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
@@ -237,6 +238,46 @@ it.skipIf(!hasHelm)('lists each change once, whether Gatehouse was open or close
 
   const inNamespace = await readTimeline(['-n', 'timeline'])
   expect(inNamespace.changes).toEqual(changes.filter(({ object }) => object.namespace === 'timeline'))
+})
+
+it('lists a recreated object as deleted, then created', async () => {
+  await apply(
+    '{ "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": { "name": "again" } }',
+  )
+  await readTimeline()
+  await kubectl(`replace --force -f ${join(home, 'manifest.yaml')}`)
+  const rows = (await readTimeline()).changes.filter(({ object }) => object.name === 'again')
+  await kubectl('delete clusterrole again')
+  expect(rows[0]?.summary).toBe('Created')
+  expect(rows.map(({ summary }) => summary)).toContain('Deleted')
+})
+
+it.skipIf(!hasHelm)('lists a Pod that was evicted through the Eviction API', async () => {
+  await kubectl('wait --for=condition=Ready pod/shell')
+  const file = join(home, 'eviction.json')
+  writeFileSync(file, '{ "apiVersion": "policy/v1", "kind": "Eviction", "metadata": { "name": "shell" } }')
+  await kubectl(`create --raw /api/v1/namespaces/timeline/pods/shell/eviction -f ${file}`)
+  await expect
+    .poll(async () => (await readTimeline()).changes.filter(({ object }) => object.name === 'shell'))
+    .toMatchObject([{ summary: 'Evicted or deleted' }])
+})
+
+it('keeps and reports a damaged recording', async () => {
+  await readTimeline()
+  const [index = ''] = globSync(join(home, '**/timeline/*/index.json'))
+  const damaged = readFileSync(index, 'utf8').slice(0, -1)
+  writeFileSync(index, damaged)
+  const { stderr } = await runCli(['timeline'], { home, env: { KUBECONFIG: sharedCluster().kubeconfig } })
+  const backup = /^warning: .* damaged.* are in (.*)\.$/m.exec(stderr)?.[1] ?? stderr
+  expect(readFileSync(join(backup, 'index.json'), 'utf8')).toBe(damaged)
+})
+
+it.for([503, 403, 404])('names the error if discovery fails with %i', async (status, { onTestFinished }) => {
+  const proxy = await startProxy(sharedCluster())
+  onTestFinished(() => proxy.stop())
+  await proxy.addFault({ action: 'status', status, match: { path: '^/apis([?]|$)' } })
+  const { incomplete } = await readTimeline(['--kubeconfig', proxy.kubeconfig], 3)
+  expect(incomplete).toEqual([expect.stringMatching(/^API discovery failed\. ./)])
 })
 
 it.runIf(isSoak)('records the objects of a removed kind as deleted', async () => {

@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process'
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { saveFile } from '#main/platform/files/saveFile.ts'
 import { type ToolCallLimits, toolCallVariable } from '../toolCall.ts'
 
 interface CliCall {
@@ -43,7 +44,7 @@ export async function runOnFiles(call: CliCall, files: Record<string, string>): 
   try {
     for (const [path, text] of Object.entries(files)) {
       await mkdir(dirname(join(folder, path)), { recursive: true })
-      await writeFile(join(folder, path), text)
+      await saveFile(join(folder, path), text, { skipsFlush: true })
     }
     return await runCommand({ ...call, args: [...call.args, '.'] }, folder)
   } finally {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
+import { listObjects } from './client.ts'
 import { listObjectPages } from './pages.ts'
 
 const page = (name: string, next: string) => ({
@@ -14,10 +15,14 @@ async function listNames(responses: Record<string, unknown>) {
     return Response.json(response)
   }
   const session = { request } as unknown as ClusterSession
-  const pages = await Array.fromAsync(
-    listObjectPages(session, { group: '', version: 'v1', resource: 'pods' }, {}),
-  )
-  return pages.flatMap(({ items }) => items.map(item => item.metadata.name))
+  const names: string[] = []
+  for await (const { items } of listObjectPages(
+    { list: (resource, options = {}) => listObjects(session, resource, options) },
+    { group: '', version: 'v1', resource: 'pods' },
+    {},
+  ))
+    names.push(...items.map(item => item.metadata.name))
+  return names
 }
 
 it('continues past an empty page', async () => {

@@ -1,8 +1,6 @@
-import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
-import { listObjects } from './client.ts'
-import type { ListOptions, ObjectList } from './types.ts'
+import type { ApiClient, ListOptions, ObjectList } from './types.ts'
 
 /**
  * Yields the pages of a list. It ends without an error only after the last page, so a loop that finishes has
@@ -30,9 +28,9 @@ export async function* listPages<Page extends { readonly continue: string }>(
 
 /** `listPages` for JSON objects. `limit` is the size of a page. @throws AppError */
 export function listObjectPages(
-  session: ClusterSession,
+  api: Pick<ApiClient, 'list'>,
   resource: Resource,
   options: Omit<ListOptions, 'continue'>,
 ): AsyncGenerator<ObjectList, undefined> {
-  return listPages(token => listObjects(session, resource, { ...options, continue: token }))
+  return listPages(token => api.list(resource, { ...options, continue: token }))
 }

@@ -6,6 +6,6 @@
 export { homeFolder } from './home.ts'
 export { parseIdTokenClaims } from './idToken.ts'
 export { createKubeconfig } from './kubeconfig.ts'
-export { isReadOnlyContext } from './list.ts'
+export { describeUnmatchedReadOnly, isReadOnlyContext } from './list.ts'
 export { readOidcTokens, tokenUpdatesSettled, updateOidcTokens } from './oidcTokens.ts'
 export type * from './types.ts'

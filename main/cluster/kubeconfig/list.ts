@@ -37,6 +37,18 @@ export function isReadOnlyContext(
   )
 }
 
+/** Such a setting may be a typo, but is not an error, because its kubeconfig may not be loaded. */
+export function describeUnmatchedReadOnly(
+  { protectedIds: readOnlyIds, protectedContexts: readOnlyPatterns }: Settings,
+  contexts: readonly ContextEntry[],
+): readonly string[] {
+  const ids = new Set(contexts.flatMap(getContextIds))
+  return [
+    ...readOnlyIds.filter(id => !ids.has(id)),
+    ...readOnlyPatterns.filter(pattern => !contexts.some(({ name }) => matchesContextName(pattern, name))),
+  ].map(setting => `The read-only setting ${JSON.stringify(setting)} matches none of the loaded contexts.`)
+}
+
 /** Builds a list entry, before settings are applied. */
 export function toEntry(context: JoinedContext, isCurrent: boolean): ContextEntry {
   const prompt = getConsentPrompt(context)

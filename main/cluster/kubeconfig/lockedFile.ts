@@ -1,8 +1,7 @@
-import { randomUUID } from 'node:crypto'
 import { constants, rmSync } from 'node:fs'
-import { access, open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { access, realpath, stat, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { setTimeout } from 'node:timers/promises'
+import { saveFile } from '#main/platform/files/saveFile.ts'
 import type { Clock } from '#shared/async/index.ts'
 
 export interface LockOptions {
@@ -13,8 +12,6 @@ export interface LockOptions {
 
 const lockRetryMs = 100
 const maxLockRetries = 100
-const renameRetryMs = 50
-const maxRenameRetries = 40
 
 /** Runs `work` while holding kubectl's `<file>.lock`, both for a symlink and for its target. */
 export async function withFileLock<T>(
@@ -60,36 +57,9 @@ async function acquire(lock: string, { clock, signal }: LockOptions): Promise<vo
  */
 export async function replaceFile(file: string, content: Uint8Array, spareBytes = 0): Promise<void> {
   const target = await realpath(file)
-  const { mode, uid, gid, nlink } = await stat(target)
+  const { mode, nlink } = await stat(target)
   if ((mode & 0o222) === 0) throw new Error('the file is read-only')
   if (nlink > 1) throw new Error('the file has other hard links, which would not be updated')
   await access(target, constants.W_OK)
-  const tempFile = path.join(path.dirname(target), `.${randomUUID()}.tmp`)
-  const handle = await open(tempFile, 'wx', 0o600)
-  try {
-    await handle.writeFile(Buffer.concat([content, Buffer.alloc(spareBytes)]))
-    await handle.truncate(content.length)
-    const tempStats = await handle.stat()
-    if (tempStats.uid !== uid || tempStats.gid !== gid) await handle.chown(uid, gid)
-    if (tempStats.mode !== mode) await handle.chmod(mode)
-    await handle.sync()
-    await handle.close()
-    await renameOver(tempFile, target)
-  } finally {
-    await handle.close()
-    await rm(tempFile, { force: true })
-  }
-}
-
-/** Windows cannot replace a file while any program has it open, even briefly for reading. */
-async function renameOver(source: string, target: string): Promise<void> {
-  for (let retries = 0; ; retries++) {
-    try {
-      return await rename(source, target)
-    } catch (error) {
-      const isInUse = ['EPERM', 'EACCES', 'EBUSY'].includes((error as NodeJS.ErrnoException).code ?? '')
-      if (process.platform !== 'win32' || !isInUse || retries === maxRenameRetries) throw error
-    }
-    await setTimeout(renameRetryMs)
-  }
+  await saveFile(target, content, { keepsPermissions: true, spareBytes })
 }

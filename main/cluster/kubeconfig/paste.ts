@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
-import { mkdirSync } from 'node:fs'
 import path from 'node:path'
-import writeFileAtomic from 'write-file-atomic'
+import { saveFileSync } from '#main/platform/files/saveFile.ts'
 import { appError, errorMessage } from '#shared/errors/index.ts'
 import { parseKubeconfig } from './parse.ts'
 
@@ -17,8 +16,7 @@ export function savePastedKubeconfig(text: string, folder: string): void {
   }
   const file = path.join(folder, `${createHash('sha256').update(text).digest('hex').slice(0, 12)}.yaml`)
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 })
-    writeFileAtomic.sync(file, text, { mode: 0o600 })
+    saveFileSync(file, text)
   } catch (error) {
     throw appError('badConfig', `Cannot save the pasted kubeconfig: ${errorMessage(error)}.`)
   }

@@ -1,4 +1,4 @@
-import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
+import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { Discovery, OverviewSource, SourcePhase } from '#shared/ipc/index.ts'
 import { type ObjectListState, parseApiVersion } from '#shared/kube/index.ts'
 
@@ -18,7 +18,7 @@ export function loadStateOf(phase: SourcePhase, isSynced: boolean): LoadState {
         ? { state: 'live' }
         : { state: 'stale', since: phase.since, error: phase.reason }
     case 'stale':
-      if (!isSynced && phase.reason.status !== undefined) return errorState(phase.reason, false)
+      if (!isSynced && phase.reason.status !== undefined) return { state: 'unreadable', error: phase.reason }
       return { state: 'stale', since: phase.since, error: phase.reason }
     case 'kindNotFound':
       return isNotInSnapshot(phase.error)
@@ -27,12 +27,10 @@ export function loadStateOf(phase: SourcePhase, isSynced: boolean): LoadState {
     case 'loginNeeded':
     case 'denied':
     case 'failed':
-      return errorState(phase.error, isSynced)
+      return isSynced && phase.since !== undefined
+        ? { state: 'stale', since: phase.since, error: phase.error }
+        : { state: 'unreadable', error: phase.error }
   }
-}
-
-function errorState(error: AppErrorBody, isSynced: boolean): LoadState {
-  return isSynced ? { state: 'stale', since: 0, error } : { state: 'unreadable', error }
 }
 
 /** Returns the state of a kind missing from discovery: `notServed` only if discovery succeeded. */

@@ -7,7 +7,7 @@ it('stops listing once the size limit is exceeded', async () => {
   let pageCount = 0
   const list = async () => ({
     items: [{ metadata: { name: `o${pageCount++}` }, data }],
-    continue: pageCount < 300 ? 'more' : '',
+    continue: pageCount < 300 ? String(pageCount) : '',
   })
   const contexts = { get: () => ({ list, find: () => null }) } as unknown as OpenContexts
   const resource = { group: '', version: 'v1', resource: 'configmaps' }

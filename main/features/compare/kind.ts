@@ -63,7 +63,7 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
     side: 'before' | 'after',
   ): Promise<void> {
     const options = { namespace, limit: pageSize, signal: this.signal }
-    for await (const page of listObjectPages(api.session, this.#request.resource, options)) {
+    for await (const page of listObjectPages(api, this.#request.resource, options)) {
       for (const object of page.items) {
         const trimmed = withoutManagedFields(object)
         objects.set(keyOf(trimmed), trimmed)

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto'
-import { access, link, mkdir, open, readFile, rename, rm } from 'node:fs/promises'
+import { access, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { resolveLocalPath } from '#main/platform/files/localPath.ts'
+import { isFileExistsError, saveFile } from '#main/platform/files/saveFile.ts'
 import { type AppError, appError, errorMessage, isAppError, isCanceled } from '#shared/errors/index.ts'
 
 export interface SavedFile {
@@ -31,47 +32,12 @@ export async function saveText(
       ? await findUnusedName(await findDownloadsFolder(home), name)
       : resolveSavePath(requestedPath, home)
   if (await exists(file)) throw fileExistsError(file)
-  const tempFile = path.join(path.dirname(file), `.${path.basename(file)}.${randomUUID().slice(0, 8)}.part`)
   try {
-    await mkdir(path.dirname(file), { recursive: true, mode: 0o700 })
-    const bytes = await writeTempFile(tempFile, chunks)
-    await moveWithoutOverwrite(tempFile, file)
-    return { path: file, bytes }
+    return { path: file, bytes: await saveFile(file, chunks, { isNew: true }) }
   } catch (error) {
+    if (isFileExistsError(error)) throw fileExistsError(file)
     if (isAppError(error) || isCanceled(error)) throw error
     throw appError('badConfig', `Cannot save the log: ${errorMessage(error)}.`)
-  } finally {
-    await rm(tempFile, { force: true })
-  }
-}
-
-async function writeTempFile(tempFile: string, chunks: AsyncIterable<string>): Promise<number> {
-  const handle = await open(tempFile, 'wx', 0o600)
-  let bytes = 0
-  try {
-    for await (const text of chunks) {
-      // Unlike `write`, `writeFile` continues after a partial write.
-      await handle.writeFile(text)
-      bytes += Buffer.byteLength(text)
-    }
-    await handle.sync()
-  } finally {
-    await handle.close()
-  }
-  return bytes
-}
-
-/** `link` fails if the target exists. Without hard link support, reserve the name and then rename. */
-async function moveWithoutOverwrite(tempFile: string, file: string): Promise<void> {
-  try {
-    await link(tempFile, file)
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw fileExistsError(file)
-    const handle = await open(file, 'wx', 0o600).catch((openError: NodeJS.ErrnoException) => {
-      throw openError.code === 'EEXIST' ? fileExistsError(file) : openError
-    })
-    await handle.close()
-    await rename(tempFile, file)
   }
 }
 

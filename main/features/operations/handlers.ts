@@ -1,6 +1,6 @@
 import type { ViewDependencies } from '#main/cluster/live/index.ts'
 import type { PlanRequest, Writes } from '#main/features/writes/types.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import type { CommandTarget } from '#shared/commands/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf, Operation } from '#shared/ipc/index.ts'

@@ -24,7 +24,7 @@ export async function listTlsCertificates(
   let secretCount = 0
   let isComplete = false
   const options = { fieldSelector: `type=${tlsType}`, limit: pageSize, signal }
-  for await (const page of listObjectPages(api.session, resource, options)) {
+  for await (const page of listObjectPages(api, resource, options)) {
     for (const object of page.items) {
       if (textAt(object, 'type') !== tlsType) continue
       secretCount++

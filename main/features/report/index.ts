@@ -1,7 +1,7 @@
 /** One report for one or more clusters, built from the streams of the other features. */
 import type { Contexts } from '#main/cluster/api/index.ts'
 import { streamTask, waitForSettled } from '#main/cluster/live/index.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { type Clock, mapConcurrent } from '#shared/async/index.ts'
 import { listIncomplete } from '#shared/drift/export.ts'
 import { summarizeDrift, toDriftTable } from '#shared/drift/table.ts'

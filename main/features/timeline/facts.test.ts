@@ -136,3 +136,32 @@ it("keeps another tool's write to a Helm release's object as its own change", ()
     { summary: 'Updated data.b', manager: 'kubectl-edit' },
   ])
 })
+
+it.each(['example.com/last-updated', 'example.com/team-leader', 'example.com/leader', 'heartbeat'])(
+  'lists a write of data beside the annotation %s',
+  annotation => {
+    const fieldsV1 = {
+      'f:data': { 'f:a': {} },
+      'f:metadata': { 'f:annotations': { [`f:${annotation}`]: {} } },
+    }
+    const managedFields = [{ manager: 'argocd-controller', time: at(5), fieldsV1 }]
+    expect(describeRows(read('ConfigMap', { managedFields }))).toEqual([expect.stringContaining('data.a')])
+  },
+)
+
+it.each([
+  ['Pod', 'Killing', 'Stopping container proxy', [': Evicted or deleted']],
+  ['Pod', 'Evicted', 'The node was low on memory', [': Evicted']],
+  ['ReplicaSet', 'SuccessfulDelete', 'Deleted pod: web-0', []],
+  ['StatefulSet', 'SuccessfulDelete', 'delete Pod web-0 in StatefulSet web successful', []],
+])('combines a stopped container with the %s event %s', (kind, reason, message, rows) => {
+  const event = (kind: string, reason: string, message: string) =>
+    read(
+      'Event',
+      {},
+      { involvedObject: { kind, namespace: 'a', name: 'web-0' }, reason, message, lastTimestamp: at(5) },
+    )
+  expect(
+    describeRows(event('Pod', 'Killing', 'Stopping container app'), event(kind, reason, message)),
+  ).toEqual(rows)
+})

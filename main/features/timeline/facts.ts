@@ -12,6 +12,8 @@ export interface Fact extends TimelineChange {
   readonly trigger?: 'creation' | 'restart' | 'template' | undefined
   /** A size that was set through the scale subresource, which records no time. */
   readonly replicas?: number
+  /** An event that says only that a Pod was stopped, or one that gives a routine reason for that. */
+  readonly podStop?: 'unexplained' | 'routine'
   /** An event about the size of a Deployment's ReplicaSet. */
   readonly step?: { readonly set: string; readonly from: number; readonly to: number }
 }
@@ -28,7 +30,8 @@ const controlPlanePattern =
   /^(kube-(apiserver|controller-manager|scheduler)|kubelet|k3s|.*cloud-controller-manager|clusterrole-aggregation-controller|api-priority-and-fairness-.*)$/
 /** Tools that people run. Their writes count even on objects that a controller owns. */
 const interactivePattern = /^(kubectl|gatehouse|k9s|oc$)/
-const routineFieldPattern = /^status\b|^metadata\.annotations.*(leader|heartbeat|last-?updated|renew-?time)/i
+const routineFieldPattern =
+  /^status\b|^metadata\.annotations.*([/."]leader("|$)|heartbeat|last-?updated|renew-?time)/i
 const bookkeepingPattern = /^(status\b|metadata\.(finalizers|ownerReferences|.*last-applied-configuration))/
 
 /** Events that report a change which leaves no trace in metadata. Most others report status. */
@@ -80,7 +83,8 @@ function readMetadata(item: kube.KubeObject, object: LinkedObject, options: Read
   const isRoutine = ({ manager, fields }: Write): boolean =>
     manager === options.controlPlane ||
     controlPlanePattern.test(manager) ||
-    fields.some(field => routineFieldPattern.test(field))
+    (kind === 'ConfigMap' && name === 'cluster-autoscaler-status') ||
+    (fields.length > 0 && fields.every(field => routineFieldPattern.test(field)))
   const isListed = (write: Write): boolean =>
     interactivePattern.test(write.manager) || !(isOwned || isRoutine(write))
   const writes = readWrites(item)
@@ -143,6 +147,18 @@ function readEvent(event: kube.KubeObject): readonly Fact[] {
   const time = timeAt(event, 'lastTimestamp') || timeAt(event, 'eventTime')
   const fact = { time, object, source: 'event', manager: '' } as const
   const [reason, message] = [`${object.kind} ${textAt(event, 'reason')}`, textAt(event, 'message')]
+  // The Eviction API records no event. Its only trace is that the kubelet stops the containers.
+  const stop = { ...fact, type: 'deleted', summary: 'Evicted or deleted' } as const
+  const isSidecar = textAt(event, 'involvedObject', 'fieldPath').startsWith('spec.initContainers')
+  if (reason === 'Pod Killing' && message.startsWith('Stopping container') && !isSidecar)
+    return [{ ...stop, podStop: 'unexplained' }]
+  if (['Pod SandboxChanged', 'Pod DeadlineExceeded'].includes(reason))
+    return [{ ...stop, podStop: 'routine' }]
+  const deletedPod = reason.endsWith(' SuccessfulDelete') && /deleted? pod:? (\S+)/i.exec(message)?.[1]
+  if (deletedPod)
+    return [
+      { ...stop, object: toLink({ kind: 'Pod', name: deletedPod }, object.namespace), podStop: 'routine' },
+    ]
   const change = eventChanges[reason]
   if (reason !== 'Deployment ScalingReplicaSet') return change ? [{ ...fact, ...change }] : []
   // Kubernetes 1.31 writes "to 3 from 2", and omits "from 0".

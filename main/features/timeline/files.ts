@@ -1,9 +1,11 @@
 /** The stored format, which docs/timeline.md describes. */
-import { randomUUID } from 'node:crypto'
+
 import * as fs from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { z } from 'zod'
+import { setAside } from '#main/platform/files/damagedData.ts'
+import { saveFileSync } from '#main/platform/files/saveFile.ts'
 import { appError } from '#shared/errors/index.ts'
 import { numberAt, tryParseJson } from '#shared/kube/index.ts'
 import { digest } from './content.ts'
@@ -12,7 +14,9 @@ export const maxAgeMs = 30 * 24 * 3_600_000
 /** Another instance may be about to add a file this new to the index. */
 const unusedGraceMs = 600_000
 
-const [text, time, id] = [z.string(), z.number(), z.string().regex(/^([0-9a-f]{32})?$/)]
+const text = z.string()
+const time = z.number()
+const id = z.string().regex(/^([0-9a-f]{32})?$/)
 const entry = z.object({ uid: text, fingerprint: text, content: id, writes: z.array(text), readAt: time })
 const change = z.object({
   time,
@@ -43,21 +47,32 @@ const statOf = (path: string): fs.Stats | undefined => fs.statSync(path, { throw
 const ageOf = (path: string): number => Date.now() - (statOf(path)?.mtimeMs ?? Date.now())
 const isNewer = (index: unknown): boolean => (numberAt(index, 'version') ?? 0) > 1
 
+/** A missing index is empty, so its time becomes a gap. */
 function readIndexFile(folder: string): unknown {
   const file = join(folder, 'index.json')
-  return fs.existsSync(file) ? tryParseJson(fs.readFileSync(file, 'utf8').trim()) : undefined
+  return fs.existsSync(file)
+    ? tryParseJson(fs.readFileSync(file, 'utf8').trim())
+    : { version: 1, kinds: {}, changes: [], watched: [] }
 }
 
-/** A missing or damaged index is empty, so its time becomes a gap. @throws AppError if its format is newer */
+/** @throws AppError if the index is damaged, or its format is newer */
 export function readIndex(folder: string): Index {
   const index = readIndexFile(folder)
   if (isNewer(index)) throw appError('badConfig', `A newer release wrote ${folder}. Upgrade Gatehouse.`)
-  return indexSchema.safeParse(index).data ?? { version: 1, kinds: {}, changes: [], watched: [] }
+  const { data } = indexSchema.safeParse(index)
+  if (data === undefined) throw appError('badConfig', `The recording in ${folder} is damaged.`)
+  return data
+}
+
+/** Makes room for a new recording. Returns the new path of the damaged one, or null if it is intact. */
+export function setAsideIfDamaged(folder: string): string | null {
+  const index = readIndexFile(folder)
+  return isNewer(index) || indexSchema.safeParse(index).success ? null : setAside(folder, Date.now())
 }
 
 /** Deletes the versions that exceed `maxBytes`, starting at the end of `ids`, and leftover temporary files. */
 export function writeIndex(folder: string, index: Index, ids: ReadonlySet<string>, maxBytes: number): void {
-  replaceFile(join(folder, 'index.json'), JSON.stringify(index), true)
+  saveFileSync(join(folder, 'index.json'), JSON.stringify(index))
   const files = new Set([join(folder, 'index.json'), ...[...ids].map(name => versionFile(folder, name))])
   let bytes = 0
   for (const file of files) {
@@ -68,21 +83,9 @@ export function writeIndex(folder: string, index: Index, ids: ReadonlySet<string
     if (!files.has(file) && ageOf(file) > unusedGraceMs) fs.rmSync(file, { force: true })
 }
 
-/** A crash or a full disk leaves the old file. Unlike write-file-atomic, this fails on a short write. */
-function replaceFile(file: string, content: string | Uint8Array, flush: boolean): void {
-  const tempFile = `${file}.${randomUUID()}`
-  fs.mkdirSync(dirname(file), { recursive: true, mode: 0o700 })
-  try {
-    fs.writeFileSync(tempFile, content, { mode: 0o600, flush })
-    fs.renameSync(tempFile, file)
-  } finally {
-    fs.rmSync(tempFile, { force: true })
-  }
-}
-
 /** Returns the version's ID. The file is not flushed, because gzip's checksum detects a damaged one. */
 export function saveVersion(folder: string, json: string): string {
-  replaceFile(versionFile(folder, digest(json)), gzipSync(json), false)
+  saveFileSync(versionFile(folder, digest(json)), gzipSync(json), { skipsFlush: true })
   return digest(json)
 }
 
@@ -99,7 +102,8 @@ export function readVersion(folder: string, name: string): string | null {
 export function prune(root: string, ageMs = maxAgeMs): void {
   for (const name of fs.existsSync(root) ? fs.readdirSync(root) : []) {
     const folder = join(root, name)
-    if (id.safeParse(name).success && ageOf(folder) >= ageMs && !isNewer(readIndexFile(folder)))
+    const isRecording = /^[0-9a-f]{32}(\.broken-.*)?$/.test(name)
+    if (isRecording && ageOf(folder) >= ageMs && !isNewer(readIndexFile(folder)))
       fs.rmSync(folder, { recursive: true, force: true })
   }
 }

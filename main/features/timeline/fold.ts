@@ -14,7 +14,11 @@ export function foldFacts(facts: readonly Fact[]): readonly Fact[] {
     facts.toSorted((a, b) => a.time - b.time),
     ({ object }) => keyOf(object),
   )
-  const rows = [...byObject.values()].flatMap(own => [...foldRollouts(own), ...findScaling(own)])
+  const rows = [...byObject.values()].flatMap(own => [
+    ...foldRollouts(own),
+    ...findScaling(own),
+    ...findPodStops(own),
+  ])
   // The objects that Helm wrote are listed under the revision that wrote them.
   const byRevision = Map.groupBy(rows, ({ release = '', time, manager, type, source }) => {
     const revision = byObject.get(release)?.findLast(other => isWithin(time, other.time, rolloutMs))
@@ -29,7 +33,9 @@ export function foldFacts(facts: readonly Fact[]): readonly Fact[] {
 
 /** Adds each rollout to the write that started it, if the object's metadata still has that write. */
 function foldRollouts(facts: readonly Fact[]): readonly Fact[] {
-  const rows = facts.filter(fact => fact.source !== 'rollout' && !fact.step && fact.replicas === undefined)
+  const rows = facts.filter(
+    fact => fact.source !== 'rollout' && !fact.step && !fact.podStop && fact.replicas === undefined,
+  )
   for (const rollout of facts.filter(({ source }) => source === 'rollout')) {
     const writes = rows.filter(({ time, trigger }) => trigger && isWithin(rollout.time, time, reactionMs))
     const write = writes.find(({ trigger }) => trigger === 'creation') ?? writes.at(-1)
@@ -58,4 +64,14 @@ function findScaling(facts: readonly Fact[]): readonly Fact[] {
     return step.to < step.from || !facts.some(isRollout)
   })
   return scale && event ? [{ ...scale, time: event.time, source: 'event' }] : []
+}
+
+/** One row for all the containers of a stopped Pod, unless another fact explains the stop. */
+function findPodStops(facts: readonly Fact[]): readonly Fact[] {
+  const explanations = facts.filter(({ type, podStop }) => type === 'deleted' && podStop !== 'unexplained')
+  const rows: Fact[] = []
+  for (const stop of facts.filter(({ podStop }) => podStop === 'unexplained'))
+    if (![...explanations, ...rows].some(({ time }) => Math.abs(time - stop.time) <= reactionMs))
+      rows.push(stop)
+  return rows
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { digest } from './content.ts'
-import { maxAgeMs, prune, readIndex, readVersion } from './files.ts'
+import { maxAgeMs, prune, readIndex, readVersion, setAsideIfDamaged } from './files.ts'
 import { type Commit, commit, findOutdated, savePage } from './history.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'timeline-history-'))
@@ -152,10 +152,16 @@ describe('two instances', () => {
 
 describe('files', () => {
   it.each(['', '{"version":1,"kinds":{', '[]', '{"version":1,"kinds":null}', '\0\0\0'])(
-    'starts again without false changes if the index is %j',
+    'keeps the files and starts again without false changes if the index is %j',
     text => {
       record(0, [policy(1, { a: 1 })])
+      expect(setAsideIfDamaged(folder)).toBeNull()
       writeFileSync(indexFile(), text)
+      expect(() => record(1, [])).toThrow('is damaged')
+      const files = readdirSync(folder)
+      const backup = setAsideIfDamaged(folder) ?? ''
+      expect(readdirSync(backup)).toEqual(files)
+      expect(readFileSync(join(backup, 'index.json'), 'utf8')).toBe(text)
       record(1, [policy(2, { a: 2 })])
       record(2, [policy(3, { a: 3 })])
       expect(summaries()).toEqual(['spec.a: 2 → 3'])

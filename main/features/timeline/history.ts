@@ -115,10 +115,12 @@ function applyUpdate(folder: string, index: Index, update: KindUpdate, changes: 
     else objects[key] = { ...after.entry, readAt }
     // The first list of a kind has nothing to be compared with.
     for (const change of stored ? compareVersions(folder, before, after) : []) {
-      const earliest = change.time || wasWatched ? undefined : Math.min(stored?.checkedAt ?? 0, readAt)
+      // An object that was replaced is deleted before its successor is created.
+      const latest = (change.type === 'deleted' && after?.creation.time) || readAt
+      const earliest = change.time || wasWatched ? undefined : Math.min(stored?.checkedAt ?? 0, latest)
       index.changes.push({
         ...change,
-        time: change.time || readAt,
+        time: change.time || latest,
         earliest,
         foundAt: readAt,
         group,

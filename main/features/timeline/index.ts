@@ -1,9 +1,11 @@
 /** What changed in a cluster: what the cluster remembers, merged with what a `Recorder` saved on disk. */
+
 import { join } from 'node:path'
 import type { ApiClient, Contexts } from '#main/cluster/api/index.ts'
 import type { Kubeconfig } from '#main/cluster/kubeconfig/index.ts'
 import { LiveView, type ViewDependencies } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
+import type { StorageWarner } from '#main/platform/files/damagedData.ts'
 import type { StoragePaths } from '#main/platform/settings/storage.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
@@ -21,6 +23,7 @@ interface TimelineOptions extends ViewDependencies {
   readonly kubeconfig: Kubeconfig
   readonly settings: SettingsStore
   readonly folder: string
+  readonly warnAboutStorage: StorageWarner
   readonly getSnapshotTime: (context: string) => number | null
 }
 

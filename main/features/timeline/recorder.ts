@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { defineSummaryStore, KindWatch, missingKindState } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
+import type { StorageWarner } from '#main/platform/files/damagedData.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { Observable, pause } from '#shared/async/index.ts'
 import { errorMessage } from '#shared/errors/index.ts'
@@ -13,6 +14,7 @@ import { type Cluster, listKind, readSystemNamespace, toServerTime } from './req
 interface RecorderOptions extends Cluster {
   readonly watches: Watches
   readonly root: string
+  readonly warnAboutStorage: StorageWarner
   /** Identifies the cluster if the kube-system Namespace cannot be read. */
   readonly getEndpoint: () => string
   readonly onChange: () => void
@@ -164,12 +166,21 @@ export class Recorder {
       this.#startGap()
   }
 
+  async #setAsideIfDamaged(folder: string): Promise<void> {
+    const backup = await this.#options.runJob('setAsideIfDamaged', folder)
+    if (backup !== null)
+      this.#options.warnAboutStorage(
+        `A timeline recording is damaged, so a new one was started. The old files are in ${backup}.`,
+      )
+  }
+
   async #compare(kindKeys: readonly string[]): Promise<void> {
     const { api, root, runJob, getEndpoint } = this.#options
     const uid = textAt(await readSystemNamespace(api, this.#controller.signal), 'metadata', 'uid')
     const folder = join(root, digest(`${api.context}\n${uid || getEndpoint()}`))
     if (this.folder === null) await runJob('prune', root)
     if (folder !== this.folder) this.#startGap()
+    if (folder !== this.folder || this.#failure !== '') await this.#setAsideIfDamaged(folder)
     this.folder = folder
     const current = new Map(kindKeys.map(key => [key, new Map(this.#watches.get(key)?.stores[0]?.summaries)]))
     for (const key of kindKeys) this.#changed.delete(key)

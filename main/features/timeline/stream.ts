@@ -22,7 +22,7 @@ interface Query extends Cluster, ParamsOf<Contract['timeline.changes']> {
 
 const maxChanges = 2000
 /** Times in objects have no fractions of a second, so ties are common. */
-const typeOrder = { created: 0, updated: 1, deleted: 2 }
+const typeOrder = { replaced: -1, created: 0, updated: 1, deleted: 2 }
 
 /** Reads the cluster once, and again on each update. Recorded changes are added as they are found. */
 export function watchTimeline(view: LiveView, query: Query): StreamSource<unknown, ClusterTimeline> {
@@ -53,11 +53,16 @@ export function watchTimeline(view: LiveView, query: Query): StreamSource<unknow
     [object, ...related].some(item => objects?.includes(keyOf(item)) ?? true)
   view.register({ close: restart })
   return view.start(async (): Promise<ClusterTimeline> => {
-    if (readAt === 0 && api.discovery.get().readAt > 0) void read(controller)
+    const discovery = api.discovery.get()
+    if (readAt === 0 && discovery.readAt > 0) void read(controller)
+    // Without discovery, there is nothing to wait for.
+    const discoveryError = discovery.readAt === 0 ? discovery.failures[0]?.error : undefined
     const recorder = query.getRecorder()
-    const [isLoading, to] = [isReading || recorder?.isLoading === true, getEnd()]
+    const isLoading = discoveryError === undefined && (isReading || recorder?.isLoading === true)
+    const to = getEnd()
     const { snapshotError } = api.session.state.get()
     const incomplete = cluster.incomplete.concat(recorder?.incomplete ?? [], snapshotError?.message ?? [])
+    if (discoveryError) incomplete.push(`API discovery failed. ${discoveryError.message}`)
     const onError = (error: unknown): undefined => {
       if (recorder?.incomplete.length === 0) incomplete.push(errorMessage(error))
     }
@@ -66,9 +71,12 @@ export function watchTimeline(view: LiveView, query: Query): StreamSource<unknow
     const recorded = (stored?.changes ?? []).map(change => toChange(query, change)).reverse()
     const recordedWrites = new Set(recorded.map(identifyWrite))
     const others = cluster.changes.filter(change => !recordedWrites.has(identifyWrite(change)))
+    const replaced = findReplaced(recorded)
+    const orderOf = (change: TimelineChange): number =>
+      typeOrder[replaced.has(change) ? 'replaced' : change.type]
     const changes = [...recorded, ...others]
       .filter(change => (change.earliest ?? change.time) <= to && isSelected(change))
-      .sort((a, b) => b.time - a.time || typeOrder[b.type] - typeOrder[a.type])
+      .sort((a, b) => b.time - a.time || orderOf(b) - orderOf(a))
     if (changes.splice(maxChanges).length > 0)
       incomplete.push(`Only the newest ${maxChanges} changes are listed.`)
     const gaps = findGaps([...(stored?.watched ?? []), { from: span?.from ?? to, to }], { from, to })
@@ -81,6 +89,14 @@ function toChange({ api }: Cluster, { group, kind, key, ...change }: RecordedCha
   const info = api.findKind(group, kind)
   const ref = info && change.type !== 'deleted' ? toRef(info, namespace, name) : null
   return { ...change, source: 'recording', object: { group, kind, namespace, name, ref } }
+}
+
+/** The deletions after which the object was created again. `recorded` is newest first. */
+function findReplaced(recorded: readonly TimelineChange[]): ReadonlySet<TimelineChange> {
+  const byObject = Map.groupBy(recorded, ({ object }) => keyOf(object))
+  return new Set(
+    [...byObject.values()].flatMap(changes => changes.slice(1)).filter(({ type }) => type === 'deleted'),
+  )
 }
 
 function identifyWrite({ object, time, type, manager }: TimelineChange): string {

@@ -2,14 +2,23 @@
 import { serveJobs } from '#main/platform/workers/serveJobs.ts'
 import { appError } from '#shared/errors/index.ts'
 import { readFacts } from './facts.ts'
-import { prune, readIndex, readVersion } from './files.ts'
+import { prune, readIndex, readVersion, setAsideIfDamaged } from './files.ts'
 import { commit, findOutdated, savePage } from './history.ts'
 
 const readRecorded = (folder: string, from: number) => {
   const { changes, watched } = readIndex(folder)
   return { changes: changes.filter(({ foundAt }) => foundAt >= from), watched }
 }
-const jobs = { readFacts, prune, readVersion, readRecorded, commit, findOutdated, savePage }
+const jobs = {
+  readFacts,
+  prune,
+  readVersion,
+  readRecorded,
+  commit,
+  findOutdated,
+  savePage,
+  setAsideIfDamaged,
+}
 
 type Jobs = typeof jobs
 export type Job = readonly [name: keyof Jobs, args: readonly unknown[]]

@@ -48,7 +48,7 @@ export async function* listForCheck(
   const { api, signal } = check
   const name = [resource.resource, resource.group].filter(Boolean).join('.')
   try {
-    for await (const page of listObjectPages(api.session, resource, {
+    for await (const page of listObjectPages(api, resource, {
       ...options,
       limit: pageSize,
       signal,

@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path'
 import { streamChanges } from '#main/cluster/live/index.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { observeState } from '#shared/async/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
@@ -23,7 +23,7 @@ import { ManifestWorker } from './work/manifestWorker.ts'
 export function createWrites(deps: WritesDependencies): Writes {
   const worker = new ManifestWorker()
   const plans = new Plans(deps, worker)
-  const history = new WriteHistory(deps.folder, deps.onInternalError)
+  const history = new WriteHistory(deps.folder, deps.warnAboutStorage)
   const draftsFolder = join(deps.folder, 'drafts')
   const drafts = new Drafts(deps, draftsFolder)
   const runs = new RunRegistry({

@@ -1,10 +1,11 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
+import type { StorageWarner } from '#main/platform/files/damagedData.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Consequence, HandlersOf, Plan, PodPreview, StepPhase } from '#shared/ipc/index.ts'
+import type { Consequence, ContextEntry, HandlersOf, Plan, PodPreview, StepPhase } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef, Resource, Target } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { FilesPlan, PlanFilesOptions } from './text/filePlan.ts'
@@ -179,6 +180,8 @@ export interface WritesDependencies {
   readonly settings: SettingsStore
   /** Stores drafts and history. Created on demand. */
   readonly folder: string
+  readonly warnAboutStorage: StorageWarner
+  readonly listContexts: () => readonly ContextEntry[]
   readonly contextName: (context: ContextId) => string
   readonly contextLabel: (context: ContextId) => string
   readonly defaultNamespaceOf: (context: ContextId) => string

@@ -2,8 +2,8 @@ import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { app } from 'electron'
 import type { AppUpdater } from 'electron-updater'
+import { saveFileSync } from '#main/platform/files/saveFile.ts'
 import type { ErrorLogger } from '#main/platform/ipc/router.ts'
-import { writeAtomically } from '#main/platform/settings/file.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 import { showMessage } from './dialogs.ts'
 import type { MenuEntry } from './menu.ts'
@@ -37,7 +37,7 @@ export class UpdateChecker {
         label: 'Check for Updates at Startup',
         checked: existsSync(this.#optInFile),
         run: checked =>
-          checked ? writeAtomically(this.#optInFile, '') : rmSync(this.#optInFile, { force: true }),
+          checked ? saveFileSync(this.#optInFile, '') : rmSync(this.#optInFile, { force: true }),
       },
     ]
   }

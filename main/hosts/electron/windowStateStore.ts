@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { saveFileSync } from '#main/platform/files/saveFile.ts'
 import type { ErrorLogger } from '#main/platform/ipc/router.ts'
-import { writeAtomically } from '#main/platform/settings/file.ts'
 import { listOf, tryParseJson } from '#shared/kube/index.ts'
 import { parseWindowState, type WindowState } from './bounds.ts'
 
@@ -47,7 +47,7 @@ export class WindowStateStore {
 
   #write(name: string, value: unknown): void {
     try {
-      writeAtomically(join(this.#folder, name), `${JSON.stringify(value)}\n`)
+      saveFileSync(join(this.#folder, name), `${JSON.stringify(value)}\n`)
     } catch (error) {
       this.#log.error('cannot save the window state', { error: String(error) })
     }

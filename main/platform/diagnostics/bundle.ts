@@ -2,10 +2,10 @@ import { buffer } from 'node:stream/consumers'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { pack } from 'tar-stream'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { BundlePreview } from '#shared/ipc/index.ts'
 import type { BundleEntry } from './bundleContent.ts'
-import { writeNewFile } from './newFile.ts'
 
 interface PreparedBundle {
   readonly id: number

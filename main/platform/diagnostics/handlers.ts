@@ -1,3 +1,4 @@
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type {
   AppInfo,
@@ -12,7 +13,6 @@ import type { ContextId } from '#shared/kube/index.ts'
 import type { SupportBundles } from './bundle.ts'
 import type { Log } from './log.ts'
 import type { LogBuffer } from './logBuffer.ts'
-import { writeNewFile } from './newFile.ts'
 import type { ProcessMonitor } from './processMonitor.ts'
 import type { RequestRecorder } from './requestRecorder.ts'
 

@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, mkdirSync, openSync, renameSync, rmSync, writeSync } from 'node:fs'
+import { closeSync, fstatSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 
 /** Receives complete lines, including the trailing newline. */
@@ -41,9 +41,8 @@ export function createRotatingFile(file: string, maxBytes: number): LineSink {
         rotate()
         fd = open()
       }
-      // Update `size` only after `open`, which resets it.
-      const written = writeSync(fd, line)
-      size += written
+      writeFileSync(fd, line)
+      size += Buffer.byteLength(line)
     } catch {
       close()
     }

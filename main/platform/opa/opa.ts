@@ -1,7 +1,8 @@
-import { access, constants, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { access, constants, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { LRUCache } from 'lru-cache'
+import { saveFile } from '#main/platform/files/saveFile.ts'
 import type { RegoProgram, RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { at, fieldsOf, listAt, stringsOf, textAt, tryParseJson } from '#shared/kube/index.ts'
@@ -145,7 +146,7 @@ export class Opa {
         text,
       }))
       for (const { name, text } of [...files, { name: 'capabilities.json', text: job.capabilities }])
-        await writeFile(join(folder, name), text)
+        await saveFile(join(folder, name), text, { skipsFlush: true })
       const fileNames = files.map(({ name }) => name)
       const args = buildArgs(first.program, fileNames)
       if (args === null)

@@ -1,6 +1,5 @@
-import { chmodSync, lstatSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs'
+import { lstatSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import writeFileAtomic from 'write-file-atomic'
 import { decodeText } from '#shared/manifest/encoding.ts'
 
 /** Reads a UTF-8 or UTF-16 file. Returns null if it does not exist, and throws on other errors. */
@@ -33,17 +32,4 @@ export function getFileFingerprint(file: string): string | null {
   } catch {
     return null
   }
-}
-
-/** Readers never see a partial write, even after a crash. The file has owner-only permissions. */
-export function writeAtomically(file: string, text: string): void {
-  mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
-  writeFileAtomic.sync(file, text, { mode: 0o600 })
-}
-
-/** Renames an invalid file to `<file>.broken-<time>`. */
-export function backUpInvalidFile(file: string, now: number): void {
-  const backup = `${file}.broken-${new Date(now).toISOString().replace(/[:.]/g, '-')}`
-  renameSync(file, backup)
-  if (lstatSync(backup).isFile()) chmodSync(backup, 0o600)
 }

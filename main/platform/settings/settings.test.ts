@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { systemClock } from '#shared/async/index.ts'
+import { Observable, systemClock } from '#shared/async/index.ts'
 import { settingsFolder } from './folder.ts'
 import { settingsHandlers } from './handlers.ts'
 import { createSettings } from './store.ts'
@@ -91,7 +91,7 @@ test('measures and clears stored data', async () => {
       for (const suffix of ['', '.1']) rmSync(paths.historyFile + suffix)
     },
   }
-  const handlers = settingsHandlers(settings, paths)
+  const handlers = settingsHandlers(settings, new Observable<readonly string[]>([]), paths)
   const { signal } = new AbortController()
   const getUsage = async (category: string) =>
     (await handlers['settings.stored']({}, signal)).find(item => item.category === category)

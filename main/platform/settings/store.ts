@@ -1,7 +1,9 @@
+import { setAside } from '#main/platform/files/damagedData.ts'
+import { saveFileSync } from '#main/platform/files/saveFile.ts'
 import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
 import { defaultSettings, type Settings } from '#shared/ipc/index.ts'
-import { backUpInvalidFile, getFileFingerprint, writeAtomically } from './file.ts'
+import { getFileFingerprint } from './file.ts'
 import { readSettings, type SettingsFile, writeRestrictionKeys } from './read.ts'
 
 export interface SettingsStore {
@@ -89,7 +91,7 @@ class FileSettings implements SettingsStore {
   reset(): void {
     this.#load()
     try {
-      if (this.#getLoadError() !== null) backUpInvalidFile(this.#file, this.#clock.now())
+      if (this.#getLoadError() !== null) setAside(this.#file, this.#clock.now())
     } catch (error) {
       const message = `Could not back up ${this.#file}, so the settings were not reset: ${errorMessage(error)}.`
       throw new AppError({ kind: 'badConfig', message })
@@ -122,7 +124,7 @@ class FileSettings implements SettingsStore {
     const { raw, invalidKeys } = this.#content
     const savable = pick(this.#unsaved, key => !invalidKeys.includes(key))
     try {
-      writeAtomically(this.#file, `${JSON.stringify({ ...this.#saved, ...raw, ...savable }, null, 2)}\n`)
+      saveFileSync(this.#file, `${JSON.stringify({ ...this.#saved, ...raw, ...savable }, null, 2)}\n`)
       this.#saved = { ...this.#saved, ...savable }
       this.#unsaved = pick(this.#unsaved, key => invalidKeys.includes(key))
       this.#saveError = null

@@ -36,6 +36,7 @@ export const useSignIns = createStreamStore('signIns.running')
 export const useSettings = createStreamStore('settings.get')
 /** The error from reading or writing the settings file, or null. */
 export const useSettingsProblem = createStreamStore('settings.problem')
+export const useStorageWarnings = createStreamStore('settings.storageWarnings')
 const statsStore = createStreamStore('diagnostics.connectionStats')
 /** All registered snapshots. Null until loaded. */
 export const useSnapshots = createStreamStore('snapshots.list')

@@ -13,6 +13,7 @@ export const exemptStreams: Readonly<Record<string, readonly (keyof Contract)[]>
     'host.requests',
     'settings.get',
     'settings.problem',
+    'settings.storageWarnings',
     'signIns.running',
     'snapshots.list',
     'terminals.list',

@@ -1,4 +1,4 @@
-import { type ApiClient, listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
+import { listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
 import type { SnapshotChecks } from '#main/cluster/live/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
@@ -425,7 +425,7 @@ export class AuditSession {
   async #auditResource(info: ResourceInfo): Promise<void> {
     for (const namespace of this.#getNamespaces(info)) {
       const options = { namespace, limit: pageSize, signal: this.#readController.signal }
-      const pages = listObjectPages(this.#options.api.session, info, options)
+      const pages = listObjectPages(this.#options.api, info, options)
       let pendingPage = this.#nextPage(info, pages)
       for (let page = await pendingPage; page !== null; page = await pendingPage) {
         // Prefetch the next page while this one is evaluated.

@@ -1,5 +1,5 @@
 import { type SnapshotChecks, streamChanges, type ViewDependencies } from '#main/cluster/live/index.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'

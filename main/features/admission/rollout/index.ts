@@ -5,7 +5,7 @@ import { getManagedByWarnings } from '#main/features/writes/plan/toolWarnings.ts
 import { buildUpdate } from '#main/features/writes/plan/update.ts'
 import { toPortableManifest } from '#main/features/writes/text/portable.ts'
 import type { PlannedRequest, Writes } from '#main/features/writes/types.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { printYaml, unknownSchema } from '#shared/diff/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf, RolloutRequest } from '#shared/ipc/index.ts'

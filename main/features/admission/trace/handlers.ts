@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { streamChanges } from '#main/cluster/live/index.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { listFunctions } from '#shared/cel/kubernetes/index.ts'
 import { AppError, assertNever } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, HandlersOf, TraceQuery, TraceView } from '#shared/ipc/index.ts'

@@ -4,7 +4,7 @@
  */
 
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { once } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type {

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { prepareForRecreate } from '#main/features/writes/plan/prepareForRecreate.ts'
-import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { type CommandTarget, formatClusterCommand } from '#shared/commands/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { type OperationContext, operationError } from '../targets.ts'

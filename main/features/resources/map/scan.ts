@@ -126,7 +126,7 @@ export class KindScan {
   async #read(info: ResourceInfo): Promise<void> {
     if (this.#abortController.signal.aborted) return
     try {
-      const pages = listObjectPages(this.#api.session, info, {
+      const pages = listObjectPages(this.#api, info, {
         namespace: this.#namespace,
         limit: pageSizes[this.#purpose],
         metadataOnly: true,

@@ -100,7 +100,7 @@ export class PrometheusSearch {
     const endpoints: PrometheusEndpoint[] = []
     const options = { namespace, limit: pageSize, signal: this.#abortController.signal }
     let pageCount = 0
-    for await (const list of listObjectPages(this.#api.session, serviceResource, options)) {
+    for await (const list of listObjectPages(this.#api, serviceResource, options)) {
       endpoints.push(...list.items.map(detectEndpoint).filter(endpoint => endpoint !== null))
       pageCount++
       if (pageCount === maxPages) break

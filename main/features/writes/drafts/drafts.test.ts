@@ -13,6 +13,7 @@ const signal = new AbortController().signal
 /** Minimal dependencies, sufficient for drafts that do not refer to an object. */
 const deps = {
   clock: systemClock,
+  warnAboutStorage: () => undefined,
   onInternalError: (error: unknown): void => {
     throw error
   },
@@ -38,6 +39,9 @@ it('reads and writes the stored keys "opened", "marks" and "hasMark" in their or
   const base = { data: { opened: 'a', originalText: 'b' } }
   const json = JSON.stringify({
     id,
+    context: 'c',
+    title: 'a',
+    ref: null,
     source: { name: 'a.yaml', encoding: { charset: 'utf-8', hasMark: true } },
     pending: [{ before: null, marks: [] }],
     opened: 'a: 1',
@@ -45,11 +49,14 @@ it('reads and writes the stored keys "opened", "marks" and "hasMark" in their or
   })
   mkdirSync(folder)
   writeFileSync(file, json)
-  const storage = new DraftStorage(folder)
+  const storage = new DraftStorage(folder, expect.unreachable)
   const [draft] = await storage.readAll()
   const { text: _text, changedAt: _changedAt, ...metadata } = draft!
   expect(metadata).toEqual({
     id,
+    context: 'c',
+    title: 'a',
+    ref: null,
     source: { name: 'a.yaml', encoding: { charset: 'utf-8', hasBom: true } },
     pending: [{ before: null, fieldDigests: [] }],
     originalText: 'a: 1',
@@ -137,3 +144,19 @@ it('marks a draft as sent despite disk errors, and saves it once the folder is w
   await nextSession.ready
   expect(nextSession.find(id).text).toBe('a: 3')
 })
+
+it.each(['', '{"id":', '{}', '[]', 'null'])(
+  'keeps and reports a draft whose metadata is %j',
+  async damage => {
+    const drafts = createDrafts()
+    const damaged = await openDraft(drafts, 'a: 1')
+    const intact = await openDraft(drafts, 'b: 1')
+    writeFileSync(join(folder, `${damaged}.json`), damage)
+    const warnings: string[] = []
+    const reopened = new Drafts({ ...deps, warnAboutStorage: message => warnings.push(message) }, folder)
+    await reopened.ready
+    expect(idsOf(reopened)).toEqual([intact])
+    expect(warnings).toEqual([expect.stringContaining(`${damaged}.json is damaged`)])
+    expect(readFileSync(join(folder, `${damaged}.txt`), 'utf8')).toBe('a: 1')
+  },
+)

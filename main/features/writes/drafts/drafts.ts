@@ -36,7 +36,7 @@ export class Drafts {
 
   constructor(deps: WritesDependencies, folder: string) {
     this.#deps = deps
-    this.#storage = new DraftStorage(folder)
+    this.#storage = new DraftStorage(folder, deps.warnAboutStorage)
     this.ready = this.#restore().catch(error => deps.onInternalError(error))
   }
 

@@ -1,6 +1,9 @@
-import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import writeFileAtomic from 'write-file-atomic'
+import { z } from 'zod'
+import type { StorageWarner } from '#main/platform/files/damagedData.ts'
+import { saveFile } from '#main/platform/files/saveFile.ts'
 import type { DraftChoices, DraftSummary } from '#shared/ipc/index.ts'
 import { type KubeObject, parseJsonExact, renameKeys } from '#shared/kube/index.ts'
 import type { FileEncoding } from '#shared/manifest/encoding.ts'
@@ -34,7 +37,16 @@ export interface StoredDraft extends DraftMetadata {
   readonly changedAt: number
 }
 
-const idLength = 36
+/** Also matches the temporary files of a draft, which start with a dot. */
+const idPattern = /^\.?([0-9a-f-]{36})/
+/** The fields without which a draft cannot be listed or opened. */
+const requiredFields = z.object({
+  id: z.string(),
+  context: z.string(),
+  title: z.string(),
+  originalText: z.string(),
+  ref: z.object({ resource: z.object({}), name: z.string() }).nullable(),
+})
 const toStoredKeys = { originalText: 'opened', fieldDigests: 'marks', hasBom: 'hasMark' }
 const fromStoredKeys = { opened: 'originalText', marks: 'fieldDigests', hasMark: 'hasBom' }
 
@@ -56,20 +68,20 @@ function renameMetadataKeys(metadata: NestedMetadata, names: Record<string, stri
 /** Stores each draft as two files: the frequently saved text, and JSON metadata. */
 export class DraftStorage {
   readonly #folder: string
+  readonly #warn: StorageWarner
 
-  constructor(folder: string) {
+  constructor(folder: string, warn: StorageWarner) {
+    this.#warn = warn
     this.#folder = folder
   }
 
   async saveText(id: string, text: string): Promise<void> {
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-    await writeFileAtomic(join(this.#folder, `${id}.txt`), text, { mode: 0o600 })
+    await saveFile(join(this.#folder, `${id}.txt`), text)
   }
 
   async saveMetadata(metadata: DraftMetadata): Promise<void> {
-    await mkdir(this.#folder, { recursive: true, mode: 0o700 })
     const json = JSON.stringify(renameMetadataKeys(metadata, toStoredKeys))
-    await writeFileAtomic(join(this.#folder, `${metadata.id}.json`), json, { mode: 0o600 })
+    await saveFile(join(this.#folder, `${metadata.id}.json`), json)
   }
 
   async remove(id: string): Promise<void> {
@@ -87,17 +99,30 @@ export class DraftStorage {
       throw error
     })
     for (const name of names)
-      if (!shouldKeep(name.slice(0, idLength))) await rm(join(this.#folder, name), { force: true })
+      if (!shouldKeep(idPattern.exec(name)?.[1] ?? '')) await rm(join(this.#folder, name), { force: true })
   }
 
-  /** Returns the drafts in no particular order, skipping unreadable ones. */
+  /** Returns the drafts in no particular order, and reports those that cannot be read. */
   async readAll(): Promise<readonly StoredDraft[]> {
-    const names = await readdir(this.#folder).catch(() => [])
+    const names = await readdir(this.#folder).catch((error: NodeJS.ErrnoException) => {
+      if (existsSync(this.#folder))
+        this.#warn(`Could not read the drafts in ${this.#folder} (${error.code}).`)
+      return []
+    })
     const drafts: StoredDraft[] = []
     for (const name of names) {
       const id = /^([0-9a-f-]{36})\.json$/.exec(name)?.[1]
-      const draft = id === undefined ? null : await this.#read(id).catch(() => null)
-      if (draft !== null) drafts.push(draft)
+      if (id === undefined) continue
+      try {
+        drafts.push(await this.#read(id))
+      } catch {
+        const file = join(this.#folder, name)
+        // Another process may have just discarded the draft.
+        if (existsSync(file))
+          this.#warn(
+            `The draft ${file} is damaged. Its files were kept. Copy its text from ${id}.txt, then delete both files.`,
+          )
+      }
     }
     return drafts
   }
@@ -105,8 +130,9 @@ export class DraftStorage {
   async #read(id: string): Promise<StoredDraft> {
     const stored = parseJsonExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as NestedMetadata
     const metadata = renameMetadataKeys(stored, fromStoredKeys) as DraftMetadata
+    requiredFields.parse(metadata)
     const file = join(this.#folder, `${id}.txt`)
-    const text = await readFile(file, 'utf8').catch(() => metadata.originalText)
+    const text = existsSync(file) ? await readFile(file, 'utf8') : metadata.originalText
     const { mtimeMs } = await stat(file).catch(() => ({ mtimeMs: 0 }))
     return { ...metadata, text, changedAt: Math.floor(mtimeMs) }
   }

@@ -64,16 +64,19 @@ it('searches by text and context, newest first, including after a restart', asyn
   }
 })
 
-it('skips a truncated line and keeps the file private', async () => {
+it('reports a truncated line and keeps the file private', async () => {
   const history = new WriteHistory(folder, rethrow)
   const id = history.add(entry('a'))
   const file = join(folder, 'journal.jsonl')
   appendFileSync(file, '{"id":"truncated')
-  const reopened = new WriteHistory(folder, rethrow)
+  const warnings = new Set<string>()
+  const warn = (message: string) => warnings.add(message)
+  const reopened = new WriteHistory(folder, warn)
   expect((await reopened.find(id)).title).toBe('a')
   expect((await reopened.search(query)).total).toBe(1)
   reopened.add(entry('b'))
-  expect((await new WriteHistory(folder, rethrow).search(query)).total).toBe(2)
+  expect((await new WriteHistory(folder, warn).search(query)).total).toBe(2)
+  expect([...warnings]).toEqual([expect.stringContaining('has 1 damaged line.')])
   if (process.platform !== 'win32') expect(statSync(file).mode & 0o077).toBe(0)
   expect(readFileSync(file, 'utf8')).toContain('"title":"a"')
 })

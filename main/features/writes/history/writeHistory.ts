@@ -2,11 +2,12 @@ import { randomUUID } from 'node:crypto'
 import { appendFileSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs'
 import { open, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { StorageWarner } from '#main/platform/files/damagedData.ts'
 import { Observable } from '#shared/async/index.ts'
-import { appError } from '#shared/errors/index.ts'
+import { appError, errorMessage } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, WriteHistoryEntry } from '#shared/ipc/index.ts'
 import { type KubeObject, renameKeys, tryParseJsonExact } from '#shared/kube/index.ts'
-import { splitFilterTerms } from '#shared/text/index.ts'
+import { pluralize, splitFilterTerms } from '#shared/text/index.ts'
 
 export interface UndoData {
   /** The object before the write, or null if it did not exist. */
@@ -43,15 +44,15 @@ const batchSize = 200
 export class WriteHistory {
   readonly version = new Observable(0)
   readonly #folder: string
-  readonly #onInternalError: (error: unknown) => void
+  readonly #warn: StorageWarner
   /** Entries on disk, loaded on first use. */
   #persisted: Promise<readonly StoredEntry[]> | null = null
   readonly #newEntries = new Map<string, StoredEntry>()
   #hasAppended = false
 
-  constructor(folder: string, onInternalError: (error: unknown) => void) {
+  constructor(folder: string, warn: StorageWarner) {
     this.#folder = folder
-    this.#onInternalError = onInternalError
+    this.#warn = warn
   }
 
   /** @param id pass an existing entry's ID to replace it */
@@ -61,7 +62,7 @@ export class WriteHistory {
       this.#append(serializeEntry(entry.isSecret === true ? { ...stored, ...secretOverrides } : stored))
     } catch (error) {
       // The cluster write has already happened, so a logging error must not make it appear to fail.
-      this.#onInternalError(error)
+      this.#reportSaveError(error)
     }
     this.#newEntries.set(id, stored)
     this.version.set(this.version.get() + 1)
@@ -118,7 +119,7 @@ export class WriteHistory {
   async #read(): Promise<readonly StoredEntry[]> {
     const entries: StoredEntry[] = []
     for (const file of [`${this.file}.1`, this.file])
-      for await (const batch of readEntries(file)) entries.push(...batch)
+      for await (const batch of readEntries(file, this.#warn)) entries.push(...batch)
     return entries
   }
 
@@ -134,7 +135,15 @@ export class WriteHistory {
     // Start with a newline, in case a crash truncated the last line.
     appendFileSync(this.file, this.#hasAppended ? line : `\n${line}`, { mode: 0o600 })
     this.#hasAppended = true
-    void this.#flush().catch(this.#onInternalError)
+    void this.#flush().catch(error => this.#reportSaveError(error))
+  }
+
+  #reportSaveError(error: unknown): void {
+    // The failed write may have left a partial line.
+    this.#hasAppended = false
+    this.#warn(
+      `Could not save the change history to ${this.file}: ${errorMessage(error)}. Recent changes can be undone only until you quit.`,
+    )
   }
 
   /** Runs in the background, because fsync can be slow. */
@@ -152,17 +161,27 @@ function toSearchText(entry: WriteHistoryEntry): string {
   return [title, contextName, path, message, outcome, ...fields].join('\n').toLowerCase()
 }
 
-/** Yields entries in batches, skipping truncated lines. */
-async function* readEntries(file: string): AsyncGenerator<readonly StoredEntry[], void> {
+/** Yields entries in batches, and reports damaged lines. */
+async function* readEntries(file: string, warn: StorageWarner): AsyncGenerator<readonly StoredEntry[], void> {
   const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return ''
     throw error
   })
-  const lines = text.split('\n')
+  const lines = text
+    .split('\n')
+    .map(line => line.trim())
+    .filter(line => line !== '')
+  let damagedCount = lines.length
   for (let from = 0; from < lines.length; from += batchSize) {
-    yield lines.slice(from, from + batchSize).flatMap(parseEntry)
+    const entries = lines.slice(from, from + batchSize).flatMap(parseEntry)
+    damagedCount -= entries.length
+    yield entries
     await new Promise(resolve => setImmediate(resolve))
   }
+  if (damagedCount > 0)
+    warn(
+      `The change history is incomplete, because ${file} has ${pluralize(damagedCount, 'damaged line')}. The file was kept.`,
+    )
 }
 
 /** The file format uses the key `noUndo` for `noUndoReason`. */

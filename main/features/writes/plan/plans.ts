@@ -15,6 +15,7 @@ import type { ObjectChange, PlannedChanges } from '#shared/policy/audit/types.ts
 import type { PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
+import { getReadOnlyWarnings } from './readOnlyWarnings.ts'
 import { parseRequestBody, parseRequestPath } from './request.ts'
 import { createSchemaLookup } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
@@ -67,12 +68,19 @@ export class Plans {
     const previewed = await this.#planSteps(api, requests, signal)
     const steps = input.previewPods ? await withPodPreviews(previewed, api, this.#deps, signal) : previewed
     const { isReadOnly } = api.session
+    const readOnlyWarnings = getReadOnlyWarnings(
+      context,
+      this.#deps.listContexts(),
+      this.#deps.settings.value.get(),
+    )
     const plan: Plan = {
       id: randomUUID(),
       ...{ title, context, isReadOnly },
       steps: limitPreviewSize(steps),
       consequences: [
-        ...consequences,
+        ...readOnlyWarnings.map((text): Consequence => ({ severity: 'warning', text, refs: [], total: 0 })),
+        // An undo includes the review of a deletion, which has the same warnings.
+        ...consequences.filter(({ text }) => !readOnlyWarnings.includes(text)),
         ...(getConsequences?.(steps) ?? []),
         ...groupEffects(steps, step => getToolWarnings(step).map(text => ({ severity: 'warning', text }))),
         ...(isReadOnly ? [createReadOnlyNotice(this.#deps.settings.readOnlyReason)] : []),

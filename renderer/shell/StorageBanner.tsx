@@ -1,0 +1,18 @@
+import { type ReactNode, useState } from 'react'
+import { Banner, Button } from '#renderer/components/ui/index.ts'
+import { useStorageWarnings } from '#renderer/platform/live/index.ts'
+
+/** Shows the warnings about stored data, one at a time. */
+export function StorageBanner(): ReactNode {
+  const [dismissed, setDismissed] = useState<readonly string[]>([])
+  const warning = useStorageWarnings()?.find(message => !dismissed.includes(message))
+  if (warning === undefined) return null
+  return (
+    <Banner
+      tone="warning"
+      actions={<Button onPress={() => setDismissed([...dismissed, warning])}>Dismiss</Button>}
+    >
+      {warning}
+    </Banner>
+  )
+}
