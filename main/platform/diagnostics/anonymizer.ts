@@ -1,4 +1,5 @@
 import { createHmac, randomBytes } from 'node:crypto'
+import { isIPv6 } from 'node:net'
 import { homedir, hostname, userInfo } from 'node:os'
 import { parseApiPath } from '#shared/kube/index.ts'
 
@@ -57,10 +58,11 @@ export class Anonymizer {
     this.#pattern = null
   }
 
-  /** Replaces known names, file paths, namespaces, quoted strings and IPv4 addresses. */
+  /** Replaces known names, file paths, namespaces, quoted strings and IP addresses. */
   anonymizeText(text: string): string {
     return text
       .replace(this.#namesPattern(), name => this.#pseudonyms.get(name) ?? name)
+      .replace(/[\w:.]+(?:%[\w-]+)?/g, hideIPv6Address)
       .replace(pathPattern, '[path]')
       .replace(/\b(in namespace )(?!namespace-)[^\s,;:.]+/g, '$1[hidden]')
       .replace(/"(?!\[)[^"\\]{1,253}"/g, '"[hidden]"')
@@ -107,6 +109,15 @@ export class Anonymizer {
     this.#pattern = new RegExp(`(?<![\\w-])(?:${escaped.join('|') || '(?!)'})(?![\\w-])`, 'g')
     return this.#pattern
   }
+}
+
+/** The address can follow a label and precede a port or punctuation, as in `dial:fd00::1:6443.` */
+function hideIPv6Address(word: string): string {
+  if (!word.includes(':') || /^::1(:\d+)?[.:]?$/.test(word)) return word
+  const hasAddress = [word, word.replace(/^[\w.]*:/, '')]
+    .flatMap(text => [text, text.replace(/(:\d+)?(\.{0,3}|:)$/, ''), text.replace(/[.:]$/, '')])
+    .some(isIPv6)
+  return hasAddress ? '[address]' : word
 }
 
 function accountName(): string {

@@ -12,6 +12,7 @@ import type {
 } from '#shared/ipc/index.ts'
 import { fieldsOf } from '#shared/kube/index.ts'
 import { Anonymizer } from './anonymizer.ts'
+import { selectBundleSettings } from './bundleSettings.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { redact, redactText } from './redact.ts'
 import { withLegacyKeys } from './releasedJson.ts'
@@ -59,8 +60,8 @@ export function buildBundleEntries(sources: BundleSources, hideNames: boolean): 
     },
     {
       name: 'settings.json',
-      description: 'Settings, without kubeconfig contents',
-      text: toJson(redact(sources.settings)),
+      description: 'Preferences, and the number of saved items',
+      text: toJson(selectBundleSettings(sources.settings)),
     },
     {
       name: 'contexts.json',
