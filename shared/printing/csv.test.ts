@@ -9,3 +9,7 @@ test.each(['=1', '+1', '-1', '@x', '＝1', '＋1', '－1', '＠x', '\tx', '\rx',
 test('quotes separators and leaves numbers alone', () => {
   expect(csvLine(['a;=1', 'a\t=1', 'a,"b"', 'a', '', -3])).toBe('"a;=1","a\t=1","a,""b""",a,,-3\r\n')
 })
+
+test('replaces escape and bidirectional characters with placeholders', () => {
+  expect(csvLine(['\x1b[2J', 'a,\u202e'])).toBe('⟨U+001B⟩[2J,"a,⟨U+202E⟩"\r\n')
+})
