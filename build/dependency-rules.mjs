@@ -20,7 +20,7 @@ const layers = {
   shared: [
     'errors text',
     'async ip kube',
-    'commands quantity',
+    'commands quantity secrets',
     'diff kinds printing rbac',
     'cel manifest network',
     'apiserver',

@@ -4,6 +4,7 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import { canHaveHealth, healthOf } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { maskMessages } from '#shared/secrets/index.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, appendCommaSeparated, outputOption } from './flags.ts'
 import {
@@ -72,7 +73,7 @@ function toHealthItem(object: KubeObject): HealthItem {
   const { apiVersion, kind } = object
   const namespace = textAt(object, 'metadata', 'namespace')
   const name = textAt(object, 'metadata', 'name') || textAt(object, 'metadata', 'generateName')
-  return { object: { apiVersion, kind, namespace, name }, health: healthOf(object) }
+  return { object: { apiVersion, kind, namespace, name }, health: healthOf(maskMessages(object)) }
 }
 
 async function checkFiles(

@@ -68,6 +68,7 @@ export async function* readPages(
   const { api, resource, namespace, name } = target
   const decoder = new Decoder(format, target, resource.kind, {
     preserveBigInts: true,
+    preserveMessages: true,
     keepRowObjects: true,
     allowBareRows: true,
   })

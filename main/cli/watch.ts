@@ -48,6 +48,7 @@ export async function watchRows(
       {
         format: getResponseFormat(options.output),
         preserveBigInts: true,
+        preserveMessages: true,
         keepRowObjects: true,
         create: () => store,
       },

@@ -31,7 +31,6 @@ import { createReportHandlers } from '#main/features/report/index.ts'
 import { createTableHandlers } from '#main/features/resources/list/handlers.ts'
 import { createGraphHandlers } from '#main/features/resources/map/index.ts'
 import { createObjectService } from '#main/features/resources/object/handlers.ts'
-import { isSecret, maskSecret } from '#main/features/resources/object/secrets.ts'
 import { createSearch } from '#main/features/search/index.ts'
 import { createTerminals } from '#main/features/terminals/index.ts'
 import { createTimeline } from '#main/features/timeline/index.ts'
@@ -180,7 +179,6 @@ function createViewHandlers(
       ...deps,
       contextName: context => kubeconfig.find(context)?.name ?? context,
       contextLabel: context => kubeconfig.find(context)?.label ?? context,
-      redact: (ref, object) => (isSecret(ref) ? maskSecret(object) : object),
       onInternalError: createErrorLogger(log, 'tables'),
       watchMetric: usage.watchMetric,
     }),
@@ -264,7 +262,7 @@ function createWriteServices(
   const { log, contexts, settings, kubeconfig, folder } = deps
   const contextName = (context: ContextId): string => kubeconfig.nameOf(context)
   const writes: Writes = createWrites({
-    ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
+    ...{ contexts, clock, settings, folder, assertDryRunSupported, contextName },
     contextLabel: context => kubeconfig.find(context)?.label ?? contextName(context),
     listContexts: () => kubeconfig.list.get().contexts,
     warnAboutStorage: deps.warnAboutStorage,

@@ -17,7 +17,6 @@ import {
 import { createWatches, type Watches, watchApiExtensions } from '#main/cluster/watch/index.ts'
 import { createSnapshotChecks } from '#main/features/admission/index.ts'
 import { expandHome } from '#main/features/compare/index.ts'
-import { maskSecret } from '#main/features/resources/object/secrets.ts'
 import { readManifests } from '#main/features/writes/text/folders.ts'
 import { SnapshotRegistry } from '#main/offline/snapshot/files/snapshotRegistry.ts'
 import { SampleCluster } from '#main/offline/snapshot/sampleCluster.ts'
@@ -113,7 +112,6 @@ export async function createServices(options: EngineOptions) {
     opa,
     clock,
     log,
-    maskSecret,
     readManifests: (files: readonly string[], signal: AbortSignal) =>
       readManifests(
         files.map(path => expandHome(path, home)),

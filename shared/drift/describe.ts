@@ -2,6 +2,7 @@
 
 import { type Change, compare, listChanges } from '#shared/diff/index.ts'
 import { at, type Fields, formatPath, isScalar, textAt } from '#shared/kube/index.ts'
+import { withoutFingerprints } from '#shared/secrets/index.ts'
 import { hashText, pluralize, truncate } from '#shared/text/index.ts'
 import { describeCrds, withExample } from './crds.ts'
 import { defaultOf } from './normalize.ts'
@@ -27,12 +28,15 @@ export function describeParts(reference: Part, part: Part, referenceName: string
   const more = all.length > maxPhrases ? ` and ${all.length - maxPhrases} more` : ''
   const summary = all.slice(0, maxPhrases).join(', ') + more || 'different content'
   // Fingerprints of secret values change with every start, so only their paths count.
-  const digest = hashText(JSON.stringify([phrases, isMasked ? changes.map(({ path }) => path) : changes]))
+  const digest = hashText(
+    withoutFingerprints(JSON.stringify([phrases, isMasked ? changes.map(({ path }) => path) : changes])),
+  )
   return [{ summary, digest, reference, part }]
 }
 
 export function describeAbsence(reference: Part | null, part: Part | null, summary: string): PartDifference {
-  const content = part === null ? 'missing' : hasMaskedValues(part) ? 'extra' : hashText(part.json)
+  const content =
+    part === null ? 'missing' : hasMaskedValues(part) ? 'extra' : hashText(withoutFingerprints(part.json))
   return { summary, digest: `${summary} ${content}`, reference, part }
 }
 

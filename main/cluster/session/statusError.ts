@@ -1,5 +1,6 @@
 import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
 import { at, textAt, tryParseJson } from '#shared/kube/index.ts'
+import { maskQuotedSecrets } from '#shared/secrets/index.ts'
 import { parseWarnings } from './warnings.ts'
 
 export interface ErrorResponse {
@@ -26,7 +27,7 @@ export function statusError(response: ErrorResponse, context: string, purpose: s
     context,
     resource: purpose,
     status: response.status,
-    message: stripEchoedValues(textAt(status, 'message')) || getFallbackMessage(response),
+    message: maskQuotedSecrets(textAt(status, 'message')) || getFallbackMessage(response),
     ...(reason === '' ? {} : { reason }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(response.headers['audit-id'] ? { auditId: response.headers['audit-id'] } : {}),
@@ -34,18 +35,6 @@ export function statusError(response: ErrorResponse, context: string, purpose: s
     ...(causes.length === 0 ? {} : { causes }),
     ...(retryAfterSeconds === null ? {} : { retryAfterSeconds }),
   })
-}
-
-/**
- * The API server echoes the whole object when a patch fails to decode, and the value when an apply has a type
- * error. The echo obscures the cause and could leak Secret data.
- */
-function stripEchoedValues(message: string): string {
-  const stripped = message.replace(
-    /(?:^ "" is invalid: )?patch: Invalid value: "(?:[^"\\]|\\.)*"/,
-    'patch: Invalid value',
-  )
-  return stripped.includes('/v1, Kind=Secret)') ? stripped.replace(/, got .*/s, '') : stripped
 }
 
 function toErrorKind(status: number): AppErrorKind {
@@ -84,7 +73,7 @@ function formatCauses(details: unknown): readonly string[] {
   if (!Array.isArray(causes)) return []
   return causes
     .map(cause => [textAt(cause, 'field'), textAt(cause, 'message')].filter(part => part !== ''))
-    .map(parts => stripEchoedValues(parts.join(': ')))
+    .map(parts => maskQuotedSecrets(parts.join(': ')))
     .filter(line => line !== '')
 }
 

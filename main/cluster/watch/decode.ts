@@ -5,11 +5,13 @@ import {
   type Fields,
   isMapping,
   type KubeObject,
+  listOf,
   type ObjectMeta,
   parseJsonExact,
   stringOf,
 } from '#shared/kube/index.ts'
 import { defaultPrinter, type Printer } from '#shared/printing/printer.ts'
+import { maskMessages } from '#shared/secrets/index.ts'
 import { statusToError } from './status.ts'
 import type { DecodeOptions, ReceivedColumn, ReceivedItem, WatchFormat, WatchTarget } from './types.ts'
 import { parseWithoutManagedFields } from './withoutManagedFields.ts'
@@ -39,6 +41,7 @@ export class Decoder {
   readonly #format: WatchFormat
   readonly #apiVersion: string
   readonly #kind: string
+  readonly #maskMessages: (fields: Fields) => Fields
   readonly #keepRowObjects: boolean
   /** The namespace of Table rows without an object. Null if such rows are not accepted. */
   readonly #fallbackNamespace: string | null
@@ -53,6 +56,7 @@ export class Decoder {
   constructor(format: WatchFormat, target: WatchTarget, kind: string, options: DecodeOptions = {}) {
     this.#keepRowObjects = options.keepRowObjects === true
     this.parseJson = options.preserveBigInts ? parseJsonExact : JSON.parse
+    this.#maskMessages = options.preserveMessages ? fields => fields : maskMessages
     this.#format = format
     this.#fallbackNamespace = format === 'table' && options.allowBareRows ? target.namespace : null
     this.#apiVersion = apiVersionOf(target.resource)
@@ -150,7 +154,7 @@ export class Decoder {
   #decodeRow(row: unknown): ReceivedItem | null {
     if (!isMapping(row)) return null
     const { object, conditions } = row
-    const cells: readonly unknown[] = Array.isArray(row.cells) ? row.cells : []
+    const cells = listOf(this.#maskMessages(row).cells)
     const namespace = this.#fallbackNamespace
     let item: ReceivedItem | null = null
     if (isMapping(object) && isMapping(object.metadata))
@@ -172,7 +176,7 @@ export class Decoder {
     const object = {
       // Spread twice: first to put apiVersion and kind at the top, then to override the values.
       ...this.#getTypeMeta(value),
-      ...value,
+      ...this.#maskMessages(value),
       ...this.#getTypeMeta(value),
       metadata: this.#trimMetadata(value.metadata),
     } as KubeObject

@@ -88,6 +88,8 @@ export interface WatchStore {
 export interface DecodeOptions {
   /** Parses integers beyond 2^53 as bigints. Needed for objects that are printed or written back. */
   readonly preserveBigInts?: boolean
+  /** Does not mask the Secret data that messages quote. Needed for objects that are printed or written back. */
+  readonly preserveMessages?: boolean
   /** Keeps the object or metadata that comes with each Table row. */
   readonly keepRowObjects?: boolean
   /** Accepts Table rows without an object. Their name comes from a cell, and their namespace from the target. */

@@ -124,7 +124,6 @@ function createFixture(resources: readonly ResourceInfo[] = allResources) {
     clock,
     isSnapshot,
     sourcesFor,
-    maskSecret: secret => secret,
   })
   const openPort = () => Promise.reject(new Error('unexpected openPort call'))
   const share = (): never => {

@@ -5,6 +5,7 @@
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { writeNewFile } from '#main/platform/files/newFile.ts'
+import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
@@ -16,13 +17,12 @@ export { expandHome } from './drift.ts'
 
 export interface CompareDependencies extends DriftDependencies {
   readonly contexts: OpenContexts
-  readonly maskSecret: (object: KubeObject) => KubeObject
   /** Called with errors that are not an `AppError`. */
   readonly onInternalError: (error: unknown) => void
 }
 
 export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'compare'> {
-  const { contexts, maskSecret, onInternalError } = deps
+  const { contexts, onInternalError } = deps
   const driftRuns = new Map<string, DriftRun>()
   const getDriftRun = (id: string): DriftRun => {
     const run = driftRuns.get(id)
@@ -37,7 +37,7 @@ export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'co
     },
     'compare.maskSecret': async ({ secret }) => {
       // The API server merges `stringData` into `data`.
-      const { data, stringData, ...masked } = maskSecret(secret as KubeObject)
+      const { data, stringData, ...masked } = maskSecrets(secret as KubeObject, true)
       return (data ?? stringData) === undefined
         ? masked
         : { ...masked, data: { ...fieldsOf(data), ...fieldsOf(stringData) } }

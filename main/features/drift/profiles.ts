@@ -12,6 +12,7 @@ import {
   type ViewDependencies,
 } from '#main/cluster/live/index.ts'
 import { backgroundSlicer, nameSelector } from '#main/cluster/watch/index.ts'
+import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import {
   buildProfile,
@@ -25,7 +26,6 @@ import { itemsOf, type KubeObject, type ObjectListState } from '#shared/kube/ind
 
 export interface ProfileDependencies extends Omit<ViewDependencies, 'contexts'>, SnapshotChecks {
   releaseReader(view: LiveView): (sources: Sources) => ObjectListState
-  maskSecret(secret: KubeObject): KubeObject
 }
 
 /** Reducing a CRD takes longer than parsing it, and most clusters have the same ones. Keyed by a hash of the spec. */
@@ -54,7 +54,7 @@ export function createProfileStreams(
     const view = new LiveView({ ...deps, api, notify, debounceMs: 250, refreshMs })
     const crds = view.register(new CrdSummaryWatch(view, crdStore))
     const readReleases = deps.releaseReader(view)
-    const maskedSecrets = new WeakMap<KubeObject, KubeObject>()
+    const maskedObjects = new WeakMap<KubeObject, KubeObject>()
     view.register({ close: api.session.state.subscribe(view.onChange) })
     view.register({ close: () => reducedCrds.clear() })
     let latest = { profile: createUnknownProfile('Loading…', true), revision: 0 }
@@ -66,10 +66,10 @@ export function createProfileStreams(
       const read = (query: DriftQuery): ObjectListState => {
         if (query.group === helmKind.group && query.kind === helmKind.kind) return readReleases(sources)
         const list = readObjects(query)
-        if (query.kind !== 'Secret' || list.state !== 'known') return list
+        if (list.state !== 'known') return list
         return {
           ...list,
-          items: list.items.map(item => getOrCreate(maskedSecrets, item, () => deps.maskSecret(item))),
+          items: list.items.map(item => getOrCreate(maskedObjects, item, () => maskSecrets(item))),
         }
       }
       const profile = await readProfile(api, { ...sources, read })

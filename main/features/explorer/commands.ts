@@ -4,7 +4,7 @@ import {
   formatClusterCommand,
   quoteArgument,
 } from '#shared/commands/index.ts'
-import { returnsSecrets } from './masking.ts'
+import { isSecretResource } from '#shared/secrets/index.ts'
 import { type BuiltRequest, formatQuery, pathValues } from './request.ts'
 
 /** Longer bodies are referenced as a file instead of being inlined. */
@@ -44,7 +44,8 @@ function getBodyArgs(request: BuiltRequest): { readonly option: string; readonly
   const { body, operation } = request
   // Never inline secrets, because commands end up in chats and shell history.
   const isSecret =
-    (returnsSecrets(request) && operation.method !== 'DELETE') || operation.resource === 'tokenreviews'
+    (isSecretResource(request.operation) && operation.method !== 'DELETE') ||
+    operation.resource === 'tokenreviews'
   if (body === null) return { option: '', heredoc: '' }
   if (isSecret || typeof body !== 'string' || body.length > maxInlineBodyLength)
     return { option: '--data-binary @body', heredoc: '' }

@@ -10,7 +10,6 @@ import { ChannelStream } from './channel.ts'
 import { toCurlCommand, toKubectlCommand } from './commands.ts'
 import { ApiCatalogLoader } from './documents.ts'
 import { diffSchemas, getFieldDetails, getFieldVersion, searchFields } from './fields.ts'
-import type { Mask } from './masking.ts'
 import { toPlanRequest } from './plan.ts'
 import { assertValidRequest, buildRequest, formatQuery } from './request.ts'
 import { ResponseStream } from './responseStream.ts'
@@ -22,13 +21,12 @@ export interface ExplorerDependencies {
   readonly clock: Clock
   readonly writes: Pick<Writes, 'plan'>
   readonly getCommandTarget: (context: ContextId) => CommandTarget | null
-  readonly maskSecret: Mask
   readonly onInternalError: (error: unknown) => void
 }
 
 /** IPC handlers for browsing and calling API operations, and for browsing schemas. */
 export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'explorer'> {
-  const { contexts, clock, maskSecret: mask, onInternalError } = deps
+  const { contexts, clock, onInternalError } = deps
   const getSessionDocuments = perSession(api => new ApiCatalogLoader(api))
   const getDocuments = (context: ContextId): ApiCatalogLoader => getSessionDocuments(contexts.get(context))
   const toRequest = async (call: ApiCall) =>
@@ -55,11 +53,11 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
     'explorer.call': async (call, signal) => {
       const request = await toValidRequest(call)
       const { session } = contexts.get(call.context)
-      return sendRequest(session, request, { reveal: call.reveal, mask, signal })
+      return sendRequest(session, request, { reveal: call.reveal, signal })
     },
     'explorer.stream': (call, notify) => {
       const { session } = contexts.get(call.context)
-      const options = { clock, mask, onInternalError, reveal: call.reveal }
+      const options = { clock, onInternalError, reveal: call.reveal }
       return deferStream(toValidRequest(call), notify, request =>
         streamChanges(
           notify,

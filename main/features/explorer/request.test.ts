@@ -289,7 +289,6 @@ describe('Secret values', () => {
     const options = {
       clock: systemClock,
       reveal: false,
-      mask: vi.fn(),
       notify: vi.fn(),
       onInternalError: vi.fn(),
     }

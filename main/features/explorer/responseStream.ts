@@ -1,10 +1,11 @@
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { LineSplitter } from '#main/cluster/watch/index.ts'
+import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiStreamEntry, ApiStreamFrame } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, stringOf, tryParseJsonExact } from '#shared/kube/index.ts'
+import { isSecretResource } from '#shared/secrets/index.ts'
 import type { ChannelOptions } from './channel.ts'
-import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
 import type { BuiltRequest } from './request.ts'
 import { getResponseHead, type ResponseHead, toApiRequest } from './sendRequest.ts'
 
@@ -15,7 +16,6 @@ const maxEntryLength = 400_000
 
 export interface ResponseStreamOptions extends ChannelOptions {
   readonly reveal: boolean
-  readonly mask: Mask
 }
 
 /** Streams a watch or a followed log. Each frame contains the entries received since the previous one. */
@@ -36,7 +36,7 @@ export class ResponseStream {
   constructor(session: ClusterSession, request: BuiltRequest, options: ResponseStreamOptions) {
     this.#request = request
     this.#options = options
-    this.#isMasked = returnsSecrets(request) && !options.reveal
+    this.#isMasked = isSecretResource(request.operation) && !options.reveal
     this.#run(session).catch(options.onInternalError)
   }
 
@@ -113,8 +113,8 @@ export class ResponseStream {
     const event = isJson ? parseEvent(line) : null
     // A truncated or non-JSON event cannot be masked, so hide it.
     if (event === null) return textEntry(this.#isMasked ? '(hidden)' : line)
-    const { reveal, mask } = this.#options
-    const object = reveal ? event.object : maskSecretsDeep(event.object, mask, this.#isMasked)
+    const { reveal } = this.#options
+    const object = reveal ? event.object : maskSecrets(event.object, this.#isMasked)
     return {
       type: stringOf(event.type) || 'LINE',
       title: formatTitle(fieldsOf(object)),

@@ -1,10 +1,11 @@
 import { readUpTo } from '#main/cluster/api/index.ts'
 import { type ApiResponse, buildDryRunDeleteBody, type ClusterSession } from '#main/cluster/session/index.ts'
+import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiCallResponse } from '#shared/ipc/index.ts'
 import { fieldsOf, tryParseJsonExact } from '#shared/kube/index.ts'
+import { isSecretResource } from '#shared/secrets/index.ts'
 import { formatHex } from '#shared/text/index.ts'
-import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
 import { isBinaryMediaType } from './operations.ts'
 import { type BuiltRequest, formatQuery } from './request.ts'
 
@@ -19,7 +20,7 @@ const maxHexBytes = 4096
 export async function sendRequest(
   session: ClusterSession,
   request: BuiltRequest,
-  options: { readonly reveal: boolean; readonly mask: Mask; readonly signal: AbortSignal },
+  options: { readonly reveal: boolean; readonly signal: AbortSignal },
 ): Promise<ApiCallResponse> {
   const start = performance.now()
   try {
@@ -97,16 +98,16 @@ function formatBody(
   contentType: string,
   bytes: Buffer,
   isTruncated: boolean,
-  { reveal, mask }: { readonly reveal: boolean; readonly mask: Mask },
+  { reveal }: { readonly reveal: boolean },
 ): DisplayBody {
-  const hideSecrets = returnsSecrets(request) && !reveal
+  const hideSecrets = isSecretResource(request.operation) && !reveal
   const isBinary = isBinaryMediaType(contentType) || bytes.subarray(0, 1000).includes(0)
   if (!isBinary && /json/.test(contentType) && !isTruncated) {
     const text = bytes.toString('utf8')
     const value = tryParseJsonExact(text)
     if (value !== undefined) {
       if (reveal) return { contentType, body: text, format: 'json', isMasked: false }
-      const masked = JSON.stringify(maskSecretsDeep(value, mask, hideSecrets))
+      const masked = JSON.stringify(maskSecrets(value, hideSecrets))
       const isMasked = masked !== JSON.stringify(value)
       return { contentType, body: isMasked ? masked : text, format: 'json', isMasked }
     }

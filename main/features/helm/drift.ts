@@ -17,7 +17,7 @@ import {
   parseApiVersion,
   quantityToNumber,
 } from '#shared/kube/index.ts'
-import { maskSecrets } from './mask.ts'
+import { maskObject } from './mask.ts'
 
 /** Lists whose order changes their meaning. */
 const orderedLists = ['args', 'command']
@@ -45,9 +45,7 @@ export function detectDrift(manifest: KubeObject, live: KubeObject, revealSecret
   }
   if (isEqual(expected, actual)) return { state: 'inSync' }
   const [before, after] = [expected, actual].map(restoreFalse)
-  const diff = revealSecrets
-    ? compare(before, after)
-    : compare(maskSecrets(before), maskSecrets(after, before))
+  const diff = revealSecrets ? compare(before, after) : compare(maskObject(before), maskObject(after, before))
   return { state: 'drifted', rows: diffLines(diff) }
 }
 

@@ -9,6 +9,8 @@ const maxPendingMs = 10 * 60_000
 
 export const isFailedOrPending = (status: string): boolean => /^(failed|pending|uninstalling)/.test(status)
 
+export const describesFailure = (description: string): boolean => /fail/i.test(description)
+
 type Release = Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description' | 'apis'>
 
 /** @param since when the revision entered its current status */

@@ -7,8 +7,9 @@ import { LimitTracker } from '#shared/manifest/limits.ts'
 import { listItems } from '#shared/manifest/lists.ts'
 import { parsePatch } from '#shared/manifest/parse.ts'
 import { findOversizedFile } from '#shared/manifest/syntax/stream.ts'
+import { containsSecretData } from '#shared/secrets/index.ts'
 import { formatLimit, releaseLimits } from './limits.ts'
-import { containsSecret, maskSecrets } from './mask.ts'
+import { maskObject } from './mask.ts'
 
 export interface ManifestObjects {
   readonly objects: readonly KubeObject[]
@@ -74,10 +75,12 @@ export function maskManifest(manifest: string): string {
   return splitDocuments(manifest)
     .map(text => {
       const values = parseDocument(text, budget)
-      if (values !== null && !containsSecret(values)) return text
+      // A Secret without data can still have some in a comment, or under a duplicate key.
+      const hasSecret = containsSecretData(values) || /"kind":"Secret(List)?"/.test(JSON.stringify(values))
+      if (values !== null && !hasSecret) return text
       const header = /^---\n# Source: .*\n/.exec(text)?.[0] ?? '---\n'
       if (values === null) return `${header}# This document is hidden because it is not a valid manifest.\n`
-      return header + values.map(value => printYaml(maskSecrets(value))).join('---\n')
+      return header + values.map(value => printYaml(maskObject(value))).join('---\n')
     })
     .join('')
 }

@@ -87,7 +87,7 @@ it('hides Secret data quoted in the description of a failed upgrade', () => {
   expect(
     getReleaseDetails(createRelease(yamlDocument(secret('s3cret-pw')), { info: { description } }))
       .description,
-  ).toBe('Upgrade "web" failed: cannot patch: {"password":"(hidden)"} (hidden)')
+  ).toBe('Upgrade "web" failed: cannot patch: {"password":"(hidden: Secret value)"} (hidden: Secret value)')
 })
 
 it('compares hooks that have a generated name', () => {

@@ -1,3 +1,4 @@
+import { collectSecretValues, maskSecretsIn } from '#main/platform/secrets/index.ts'
 import { compare, diffLines, printYaml } from '#shared/diff/index.ts'
 import type { HelmChange, HelmContent, HelmDetails, HelmDiff } from '#shared/ipc/index.ts'
 import {
@@ -12,14 +13,14 @@ import {
   textAt,
   timeAt,
 } from '#shared/kube/index.ts'
+import { maskQuotedSecrets } from '#shared/secrets/index.ts'
+import { describesFailure } from './failure.ts'
 import { type ManifestObjects, maskManifest, parseManifestObjects } from './manifest.ts'
-import { collectSecretValues, hiddenText, type Mask, maskSecrets, maskValues } from './mask.ts'
+import { type Mask, maskObject, maskValues } from './mask.ts'
 import { createValueMask } from './values.ts'
 
 const maxDescriptionLength = 4000
 const maxNameLength = 300
-/** Hiding shorter strings would garble a message without protecting anything. */
-const minSecretLength = 6
 
 export function getReleaseDetails(release: Fields): HelmDetails {
   const getChartField = (field: string): string =>
@@ -49,12 +50,8 @@ function listApis(manifest: string): readonly string[] {
 
 /** The error of a failed upgrade can quote the Secret that the API server rejected. */
 function getMaskedDescription(release: Fields): string {
-  const description = textAt(release, 'info', 'description')
-  if (!/fail/i.test(description)) return description
-  return collectSecretValues(parseManifests(release))
-    .filter(value => value.length >= minSecretLength)
-    .sort((a, b) => b.length - a.length)
-    .reduce((text, value) => text.replaceAll(value, hiddenText), description)
+  const description = maskQuotedSecrets(textAt(release, 'info', 'description'))
+  return describesFailure(description) ? maskSecretsIn(description, parseManifests(release)) : description
 }
 
 const getUserValues = (release: Fields): Fields => fieldsOf(at(release, 'config'))
@@ -88,7 +85,7 @@ const parseManifests = (release: Fields): readonly [manifest: ManifestObjects, h
 const createMask = (manifests: readonly ManifestObjects[]): Mask =>
   manifests.some(({ invalidDocumentCount }) => invalidDocumentCount > 0)
     ? maskValues
-    : createValueMask(collectSecretValues(manifests))
+    : createValueMask([...collectSecretValues(manifests)])
 
 export function getReleaseContent(release: Fields, reveal: boolean): HelmContent {
   const mask: Mask = reveal ? value => value : createMask(parseManifests(release))
@@ -150,9 +147,8 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
   const [old, next] = [indexObjects(before), indexObjects(after)]
   const manifests = [...old.manifests, ...next.manifests]
   const allObjects = new Map([...next.byKey, ...old.byKey])
-  const maskObject = maskUnlessRevealed(maskSecrets)
   const objectChanges = [...allObjects].flatMap(([key, { title }]) =>
-    diffEntry(title, old.byKey.get(key)?.object, next.byKey.get(key)?.object, maskObject),
+    diffEntry(title, old.byKey.get(key)?.object, next.byKey.get(key)?.object, maskUnlessRevealed(maskObject)),
   )
   return {
     changes: [

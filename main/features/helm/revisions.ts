@@ -19,8 +19,9 @@ import {
   textAt,
   timeAt,
 } from '#shared/kube/index.ts'
+import { readDetails } from './details.ts'
 import { detectReleaseFailure, findUpgradeBlocker, isFailedOrPending } from './failure.ts'
-import { type HelmViewOptions, readStoredRelease } from './storage.ts'
+import type { HelmViewOptions } from './storage.ts'
 
 export interface StoredRevision
   extends Pick<HelmRevision, 'namespace' | 'name' | 'revision' | 'status' | 'storage'> {
@@ -51,16 +52,15 @@ const caches = new WeakMap<ApiClient, Map<string, HelmDetails>>()
 const maxCached = 5000
 
 async function loadDetails(
-  { api, runInWorker }: HelmViewOptions,
+  options: HelmViewOptions,
   storage: ObjectRef,
   version: string,
   signal: AbortSignal,
 ): Promise<HelmDetails> {
-  const cache = caches.get(api) ?? new Map<string, HelmDetails>()
-  caches.set(api, cache)
+  const cache = caches.get(options.api) ?? new Map<string, HelmDetails>()
+  caches.set(options.api, cache)
   const key = `${refKey(storage)} ${version}`
-  const details =
-    cache.get(key) ?? (await runInWorker(signal, 'details', await readStoredRelease(api, storage, signal)))
+  const details = cache.get(key) ?? (await readDetails(options, storage, signal))
   if (cache.size >= maxCached) cache.clear()
   cache.set(key, details)
   return details

@@ -1,13 +1,14 @@
 /** The parts of an object that are recorded. */
+
 import { createHash } from 'node:crypto'
 import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
-import { fieldsOf, formatPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { fieldsOf, formatPath, type KubeObject } from '#shared/kube/index.ts'
+import { replaceSecretData } from '#shared/secrets/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
 /** Annotations that hold a heartbeat, or a copy of the applied manifest. */
 const ignoredPattern =
   /heartbeat|last-(applied|request-time)|^kapp\.k14s\.io\/original|^objectset\.rio\.cattle\.io\/applied/
-const dataPattern = /\b(data|stringData|binaryData)\b/
 
 export const digest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 32)
 
@@ -27,22 +28,8 @@ export function fingerprintOf(object: KubeObject): string {
 export function toStoredText(object: KubeObject): string {
   const metadata = { ...object.metadata, annotations: readAnnotations(object), finalizers: undefined }
   const rules = object.aggregationRule ? undefined : object.rules
-  return JSON.stringify(
-    hideValues(withoutServerFields({ ...object, metadata, rules } as unknown as KubeObject)),
-  )
-}
-
-/** Kyverno policies embed the Secrets and ConfigMaps that they generate or patch. */
-function hideValues(value: unknown, isEmbedded = false, isHidden = false): unknown {
-  if (Array.isArray(value)) return value.map(item => hideValues(item, isEmbedded, isHidden))
-  if (!isMapping(value)) return isHidden ? '(not saved)' : value
-  const hasValues = isEmbedded || value.kind === 'Secret' || value.kind === 'ConfigMap'
-  const entries = Object.entries(value).map(([key, child]) => {
-    const isData =
-      key === 'patchesJson6902' ? dataPattern.test(String(child)) : hasValues && dataPattern.test(key)
-    return [key, hideValues(child, hasValues || key === 'patchStrategicMerge', isHidden || isData)]
-  })
-  return Object.fromEntries(entries)
+  const content = withoutServerFields({ ...object, metadata, rules } as unknown as KubeObject)
+  return JSON.stringify(replaceSecretData(content, () => '(not saved)', { includeConfigMaps: true }))
 }
 
 /** For example `spec.validationActions: ["Warn"] → ["Deny"]`. */

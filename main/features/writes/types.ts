@@ -185,13 +185,11 @@ export interface WritesDependencies {
   readonly contextName: (context: ContextId) => string
   readonly contextLabel: (context: ContextId) => string
   readonly defaultNamespaceOf: (context: ContextId) => string
-  readonly isSecret: (ref: ObjectRef) => boolean
   /**
    * Reads manifests from files or folders.
    * @throws AppError
    */
   readonly readManifests: (paths: readonly string[], signal: AbortSignal) => Promise<readonly ManifestFile[]>
-  readonly maskSecret: (object: KubeObject) => KubeObject
   /** Returns the object if a live watch already has it, which avoids refetching large objects. */
   readonly getCachedObject: (context: ContextId, ref: ObjectRef) => KubeObject | null
   readonly watchObject: (

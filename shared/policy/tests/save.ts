@@ -1,6 +1,7 @@
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { type Fields, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { replaceSecretData } from '#shared/secrets/index.ts'
 import { nativeApiVersion } from './native.ts'
 
 export interface SavedTest {
@@ -23,18 +24,12 @@ const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 const omit = (fields: unknown, keys: readonly string[]): Fields =>
   Object.fromEntries(Object.entries(fieldsOf(fields)).filter(([key]) => !keys.includes(key)))
 
-/** Removes fields that the API server sets, and empties the values of a Secret. */
+/** Removes fields that the API server sets, and empties Secret values. */
 function sanitize(object: Fields): Fields {
   const metadata = omit(object.metadata, serverFields)
   const annotations =
     metadata.annotations === undefined ? undefined : omit(metadata.annotations, [lastAppliedKey])
-  const secretFields =
-    object.kind === 'Secret' ? ['data', 'stringData'].filter(key => object[key] !== undefined) : []
-  const redactedEntries = secretFields.map(key => [
-    key,
-    Object.fromEntries(Object.keys(fieldsOf(object[key])).map(name => [name, ''])),
-  ])
-  return { ...object, ...Object.fromEntries(redactedEntries), metadata: { ...metadata, annotations } }
+  return replaceSecretData({ ...object, metadata: { ...metadata, annotations } }, () => '')
 }
 
 /** The text of a self-contained PolicyTest. Null for a request that the format cannot express. */

@@ -1,3 +1,4 @@
+import { maskSecretsIn } from '#main/platform/secrets/index.ts'
 import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
 import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { ClusterState, Dependency } from '#shared/apiserver/request/types.ts'
@@ -38,7 +39,6 @@ import type {
   UnevaluatedRule,
 } from '#shared/policy/audit/types.ts'
 import { bindingKinds, isAdmissionKind, policyKinds } from '../policies.ts'
-import { maskSecretsIn } from '../trace/mask.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { EngineCounter } from './engineCounter.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
@@ -238,7 +238,12 @@ export class AuditRun {
       )
       const previousCount = counter.findings.length
       const evaluationCount = results.reduce((sum, { evaluations }) => sum + evaluations, 0)
-      counter.add(maskSecretsIn(newFindings, [object]), objectCount, evaluationCount)
+      // Most objects have no findings, and need no search for Secret data.
+      counter.add(
+        newFindings.length === 0 ? [] : maskSecretsIn(newFindings, [object]),
+        objectCount,
+        evaluationCount,
+      )
       this.#findings.push(...counter.findings.slice(previousCount))
     }
     const isNative = info !== null && !this.#engineResources.includes(resourceKey(info))

@@ -65,7 +65,7 @@ export class TraceBatch {
     const trace = this.#hasPriorObjects
       ? { ...sizeCheckedTrace, assumptions: [...sizeCheckedTrace.assumptions, priorDocumentsNote] }
       : sizeCheckedTrace
-    return { ...result, trace: maskTrace(trace, session.loadedSecrets(), this.#deps.maskSecret) }
+    return { ...result, trace: maskTrace(trace, session.loadedSecrets()) }
   }
 
   /** Commits the latest request, so that later requests see its object and quota usage. */

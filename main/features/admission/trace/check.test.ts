@@ -67,7 +67,6 @@ function harness({ isReadOnly = false, errorMessage = '' } = {}) {
     clock: systemClock,
     isSnapshot: () => false,
     sourcesFor: (_context, sources) => sources,
-    maskSecret: secret => secret,
   })
   instances.push(traces)
   const check = (consented?: boolean) =>

@@ -1,6 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { streamChanges } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/files/newFile.ts'
+import { maskSecretsIn } from '#main/platform/secrets/index.ts'
 import { listFunctions } from '#shared/cel/kubernetes/index.ts'
 import { AppError, assertNever } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, HandlersOf, TraceQuery, TraceView } from '#shared/ipc/index.ts'
@@ -8,7 +9,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { testWebhook } from '../health/testWebhook.ts'
 import { AdmissionWorker } from './admissionWorker.ts'
 import { type BatchOptions, runTraceBatch, TraceBatch } from './batch.ts'
-import { type MaskSecret, maskSecretsIn, maskTrace } from './mask.ts'
+import { maskTrace } from './mask.ts'
 import {
   dryRunOnce,
   openSession,
@@ -114,7 +115,7 @@ function openStream(
     const session = openSession(deps, api, query, { ...options, dryRun: false, isForRenderer: true })
     session.state.subscribe(onChange)
     return {
-      nextValue: () => toTraceView(session, deps.maskSecret),
+      nextValue: () => toTraceView(session),
       update: params => session.setQuery(params.query),
       close: () => session.close(),
     }
@@ -127,7 +128,7 @@ function consentRequiredError(context: ContextId): AppError {
   return new AppError({ kind: 'denied', context, reason: 'ConsentNeeded', message })
 }
 
-function toTraceView(session: TraceSession, maskSecret: MaskSecret): TraceView {
+function toTraceView(session: TraceSession): TraceView {
   const state = session.state.get()
   switch (state.state) {
     case 'loading':
@@ -138,7 +139,7 @@ function toTraceView(session: TraceSession, maskSecret: MaskSecret): TraceView {
     case 'evaluated':
       throw new Error('A trace returned a Playground result.')
     case 'traced': {
-      const trace = maskTrace(state.trace, session.loadedSecrets(), maskSecret)
+      const trace = maskTrace(state.trace, session.loadedSecrets())
       const { durationMs, objectsJson } = state
       const textField =
         objectsJson === undefined ? {} : { objectsJson: maskSecretsIn(objectsJson, session.loadedSecrets()) }

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
+import { maskSecretsIn } from '#main/platform/secrets/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { maskSecretsIn, maskTrace } from './mask.ts'
+import { maskTrace } from './mask.ts'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 const secret = (value: string): KubeObject => ({
@@ -22,7 +23,6 @@ const trace = (overrides: Partial<Trace>): Trace => ({
   dependencies: [],
   ...overrides,
 })
-const maskSecret = (object: KubeObject): KubeObject => ({ ...object, data: { key: 'masked' } })
 
 it('masks a Secret and any text containing its encoded or decoded values', () => {
   const object = secret('open "sesame"') as unknown as Trace['objects'][number]
@@ -33,18 +33,15 @@ it('masks a Secret and any text containing its encoded or decoded values', () =>
       warnings: ['open \\"sesame\\"'],
     }),
     [],
-    maskSecret,
   )
-  expect(result.objects).toEqual([{ ...(object as object), data: { key: 'masked' } }])
+  expect(result.objects).toEqual([
+    { ...(object as object), data: { key: expect.stringMatching(/^\(13 bytes, fingerprint \w{6}\)$/) } },
+  ])
   expect(JSON.stringify(result)).not.toMatch(/sesame|b3Blbi/)
 })
 
 it('masks the values of parameter Secrets and preserves other text', () => {
-  const result = maskTrace(
-    trace({ warnings: ['token abcd-1234', 'name s'] }),
-    [secret('abcd-1234')],
-    maskSecret,
-  )
+  const result = maskTrace(trace({ warnings: ['token abcd-1234', 'name s'] }), [secret('abcd-1234')])
   expect(result.warnings).toEqual(['token (hidden: Secret value)', 'name s'])
 })
 
@@ -68,7 +65,6 @@ it('masks tokens in objects and in messages', () => {
   const result = maskTrace(
     trace({ objects: [tokenRequest, tokenReview], warnings: ['got eyJhb.c1, eyJhb.c2'] }),
     [],
-    maskSecret,
   )
   expect(JSON.stringify(result)).not.toContain('eyJhb')
   expect(result.objects).toMatchObject([{ kind: 'TokenRequest' }, { kind: 'TokenReview' }])
@@ -86,5 +82,5 @@ it('masks last-applied values and CSV-escaped values', () => {
 
 it('returns the same trace if there are no Secrets', () => {
   const original = trace({ objects: [{ kind: 'ConfigMap' }] })
-  expect(maskTrace(original, [], maskSecret)).toBe(original)
+  expect(maskTrace(original, [])).toBe(original)
 })

@@ -2,6 +2,7 @@ import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import type { SnapshotChecks, Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
+import { maskSecretsIn } from '#main/platform/secrets/index.ts'
 import { createPodRequest, getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
@@ -11,7 +12,7 @@ import type { ContextId, JsonObject, KubeObject } from '#shared/kube/index.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import { type DryRunResponse, dryRun } from './dryRun.ts'
 import type { ManifestError } from './manifest.ts'
-import { type MaskSecret, maskSecretsIn, maskTrace } from './mask.ts'
+import { maskTrace } from './mask.ts'
 import { type DryRunComparison, mergeDryRun } from './mergeDryRun.ts'
 import { applySizeLimits } from './size.ts'
 import {
@@ -26,7 +27,6 @@ export interface TraceDependencies extends SnapshotChecks {
   readonly contexts: OpenContexts
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
-  readonly maskSecret: MaskSecret
   /** If omitted, Rego policies are not evaluated. */
   readonly opa?: Pick<Opa, 'evaluate'>
 }
@@ -92,7 +92,7 @@ export async function traceOnce(call: TraceCall, query: TraceQuery): Promise<Tra
   const { state, secrets } = await runOnce(call, query, { dryRun: false })
   const prediction = requireTrace(state)
   const trace = applySizeLimits(prediction.trace, prediction.request)
-  return { ...prediction, trace: maskTrace(trace, secrets, call.deps.maskSecret) }
+  return { ...prediction, trace: maskTrace(trace, secrets) }
 }
 
 /**
@@ -140,7 +140,7 @@ export async function dryRunOnce(
     ...objects,
   ])
   const report = caller && { webhookCalls: { ...caller.report, check: worstCheck } }
-  const masked = maskTrace(trace, secrets, deps.maskSecret)
+  const masked = maskTrace(trace, secrets)
   return { ...outcome, ...messages, ...report, trace: pod === null ? masked : { ...masked, pods: pod.trace } }
 }
 
@@ -165,7 +165,7 @@ async function traceWorkloadPod(
     call.signal,
   )
   return {
-    trace: maskTrace(trace, secrets, call.deps.maskSecret),
+    trace: maskTrace(trace, secrets),
     differences: maskSecretsIn(differences, secrets),
     check,
   }

@@ -105,7 +105,7 @@ export async function buildPolicyTest(call: TraceCall, query: TraceQuery) {
   const { state, secrets, loaded } = await runOnce(call, testQuery, { dryRun: false })
   const result = requireTrace(state)
   const { request, trace } = result
-  if (request.kind.kind !== 'Secret' && containsCredential(request.object))
+  if (request.kind.group === 'authentication.k8s.io' && containsCredential(request.object))
     throw createSaveError('The object contains a token.')
   if (trace.pods?.verdict === 'denied')
     throw createSaveError(

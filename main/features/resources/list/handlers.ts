@@ -2,7 +2,7 @@ import { isAllowed, type OpenContexts } from '#main/cluster/api/index.ts'
 import { TimeSlicer, type Watches } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
-import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { copyRows } from './copy.ts'
 import { TableViewStream } from './frames.ts'
 import { fetchLabelSuggestions } from './labels.ts'
@@ -17,8 +17,6 @@ export function createTableHandlers(options: {
   /** The text for the Context column. Defaults to the context ID. */
   readonly contextName?: (context: ContextId) => string
   readonly contextLabel?: (context: ContextId) => string
-  /** Removes Secret values before an object leaves the main process. */
-  readonly redact: (ref: ObjectRef, object: KubeObject) => KubeObject
   readonly onInternalError: (error: unknown) => void
   /** Supplies sortable numeric columns that are not part of the server's rows. */
   readonly watchMetric?: WatchMetric

@@ -28,7 +28,6 @@ beforeEach(async () => {
     },
     watches: createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined }),
     clock: systemClock,
-    redact: (_ref, object) => object,
     onInternalError: error => {
       throw error
     },

@@ -28,7 +28,6 @@ beforeEach(async () => {
     contexts: { get },
     watches,
     clock: systemClock,
-    redact: (_ref, object) => object,
     onInternalError: error => {
       throw error
     },

@@ -17,7 +17,6 @@ function createOptions(
   return {
     contexts: { get: getClient },
     contextName: name => name,
-    redact: (_ref, object) => object,
     ...overrides,
   }
 }
@@ -132,11 +131,8 @@ test('reports objects that exceed the length limit', async () => {
 })
 
 test('redacts objects before copying', async () => {
-  const options = createOptions(
-    (_context, name) => Promise.resolve(createPod(name, { data: { key: 'c2VjcmV0' } })),
-    {
-      redact: (_ref, object) => ({ ...object, data: { key: '(6 bytes)' } }) as never,
-    },
+  const options = createOptions((_context, name) =>
+    Promise.resolve(createPod(name, { kind: 'Secret', data: { key: 'c2VjcmV0' } })),
   )
   const lastUpdate = (await collectUpdates([['dev', 'a']], options)).at(-1)
   expect(lastUpdate?.text).not.toContain('c2VjcmV0')

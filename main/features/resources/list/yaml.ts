@@ -1,16 +1,16 @@
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { streamTask } from '#main/cluster/live/index.ts'
+import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, StreamSource, YamlCopyProgress } from '#shared/ipc/index.ts'
-import { type ContextId, type KubeObject, type ObjectRef, withoutManagedFields } from '#shared/kube/index.ts'
+import { type ContextId, withoutManagedFields } from '#shared/kube/index.ts'
+import { isSecretResource } from '#shared/secrets/index.ts'
 
 export interface YamlOptions {
   readonly contexts: OpenContexts
   readonly contextName: (context: ContextId) => string
-  /** Removes Secret values before an object leaves the main process. */
-  readonly redact: (ref: ObjectRef, object: KubeObject) => KubeObject
   readonly onInternalError?: (error: unknown) => void
   /** Maximum length of the combined text. */
   readonly maxLength?: number
@@ -27,7 +27,7 @@ export function copyYaml(
   options: YamlOptions,
   notify: () => void,
 ): StreamSource<unknown, YamlCopyProgress> {
-  const { contexts, contextName, redact, maxLength = defaultMaxLength } = options
+  const { contexts, contextName, maxLength = defaultMaxLength } = options
   const hasMultipleContexts = new Set(objects.map(({ context }) => context)).size > 1
   const errors: AppErrorBody[] = []
   let done = 0
@@ -46,7 +46,9 @@ export function copyYaml(
         signal.throwIfAborted()
         try {
           const text = printYaml(
-            withoutManagedFields(redact(ref, await contexts.get(context).get(ref, signal))),
+            withoutManagedFields(
+              maskSecrets(await contexts.get(context).get(ref, signal), isSecretResource(ref.resource)),
+            ),
           )
           if (totalLength + text.length > maxLength) throw tooLargeError(context)
           totalLength += text.length

@@ -1,13 +1,14 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { nameSelector, type Watches } from '#main/cluster/watch/index.ts'
 import type { WatchedObject } from '#main/features/writes/types.ts'
+import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { backoffDelays, type Clock, pause } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { ObjectPhase, ObjectState, SourcePhase } from '#shared/ipc/index.ts'
 import { at, type ContextId, type KubeObject, type ObjectRef, type ResourceInfo } from '#shared/kube/index.ts'
+import { isSecretResource } from '#shared/secrets/index.ts'
 import { ObservedRevisions } from './revisions.ts'
 import { hasRolloutHistory, type RolloutRevision, readRolloutRevisions } from './rolloutHistory.ts'
-import { isSecret, maskSecret } from './secrets.ts'
 import { createSingleObjectStore } from './singleStore.ts'
 
 /** Used when the object cannot be watched. */
@@ -275,7 +276,7 @@ export class ObjectFeed {
   }
 
   #mask(object: KubeObject): KubeObject {
-    return isSecret(this.#ref) ? maskSecret(object) : object
+    return maskSecrets(object, isSecretResource(this.#ref.resource))
   }
 
   #notify(): void {

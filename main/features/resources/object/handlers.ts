@@ -2,8 +2,8 @@ import { streamChanges } from '#main/cluster/live/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { type ContextId, isMapping, type ObjectRef } from '#shared/kube/index.ts'
+import { isSecretResource } from '#shared/secrets/index.ts'
 import type { FeedOptions } from './feed.ts'
-import { isSecret } from './secrets.ts'
 import { FeedStore } from './store.ts'
 
 export type ObjectServiceOptions = Omit<FeedOptions, 'random'> & Partial<FeedOptions>
@@ -48,7 +48,7 @@ function createHandlers(store: FeedStore, options: ObjectServiceOptions): Handle
       })
     },
     'objects.reveal': async ({ context, ref, key }, signal) => {
-      if (!isSecret(ref)) throw keyNotFoundError(context, ref, key)
+      if (!isSecretResource(ref.resource)) throw keyNotFoundError(context, ref, key)
       const secret = await options.contexts.get(context).get(ref, signal)
       const value = isMapping(secret.data) && Object.hasOwn(secret.data, key) ? secret.data[key] : undefined
       if (typeof value !== 'string') throw keyNotFoundError(context, ref, key)

@@ -34,5 +34,5 @@ export function createSingleObjectStore(
     },
     clear: () => publish(null),
   }
-  return { format: 'objects', preserveBigInts: true, create: () => store }
+  return { format: 'objects', preserveBigInts: true, preserveMessages: true, create: () => store }
 }

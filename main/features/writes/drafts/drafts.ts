@@ -3,6 +3,7 @@ import { getOrCreate, Observable } from '#shared/async/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { Draft, DraftSummary } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, refKey, withoutManagedFields } from '#shared/kube/index.ts'
+import { isSecretResource } from '#shared/secrets/index.ts'
 import { readLive } from '../plan/dryRun.ts'
 import { formatObjectName } from '../plan/request.ts'
 import type { WritesDependencies } from '../types.ts'
@@ -255,7 +256,7 @@ export class Drafts {
   }
 
   #isSensitive({ text, metadata: { ref, base, originalText } }: OpenDraft): boolean {
-    if (ref !== null && this.#deps.isSecret(ref)) return true
+    if (ref !== null && isSecretResource(ref.resource)) return true
     if (base === null) return findSecretHints(`${originalText}\n${text}`).length > 0
     // The original text may mention Secrets harmlessly, but edits could add a real one.
     const [originalHints, hints] = [findSecretHints(originalText), findSecretHints(text)]

@@ -1,8 +1,10 @@
+import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { createManagerLookup } from '#shared/apiserver/apply/owners.ts'
 import { withFieldFrom, withoutServerFields, withoutValue } from '#shared/diff/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, RebaseResult } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
+import { isSecretResource } from '#shared/secrets/index.ts'
 import { formatConflictValues } from '../plan/conflicts.ts'
 import { readLive } from '../plan/dryRun.ts'
 import { createSchemaLookup } from '../plan/schemas.ts'
@@ -43,8 +45,7 @@ export async function rebase(
       'UnreadableText',
     )
   draft.pendingBase = live
-  const isSecret = deps.isSecret(ref)
-  const redact = (object: KubeObject): KubeObject => (isSecret ? deps.maskSecret(object) : object)
+  const redact = (object: KubeObject): KubeObject => maskSecrets(object, isSecretResource(ref.resource))
   const managersAt = createManagerLookup(live)
   return {
     edits: merged.edits,

@@ -1,5 +1,6 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { type ObjectRef, withoutManagedFields } from '#shared/kube/index.ts'
+import { containsSecretData } from '#shared/secrets/index.ts'
 import { isSecretRequest } from '../plan/display.ts'
 import { isKubeObject } from '../plan/dryRun.ts'
 import { parseRequestPath } from '../plan/request.ts'
@@ -24,7 +25,7 @@ export function createHistoryEntry(
   const { method, path } = request
   const undoData = result.outcome === 'done' ? toUndoData(request, result.sent) : null
   const ref = step.ref ?? getCreatedRef(request, undoData)
-  const isSecret = isSecretRequest(request, deps)
+  const isSecret = isSecretRequest(request) || containsSecretData(undoData)
   const noUndoReason = getNoUndoReason({ ...request, ref }, result, undoData)
   const canUndo = noUndoReason === null && undoData !== null
   return {

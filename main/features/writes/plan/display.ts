@@ -1,47 +1,66 @@
+import { collectSecretValues, maskSecrets, maskSecretsIn } from '#main/platform/secrets/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
-import { isMapping, type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
-import type { PlannedRequest, WritesDependencies } from '../types.ts'
-
-type SecretMasker = Pick<WritesDependencies, 'isSecret' | 'maskSecret'>
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import { type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
+import { hasFingerprint, isSecretResource } from '#shared/secrets/index.ts'
+import type { PlannedRequest } from '../types.ts'
 
 /** Whether the request's values must not be displayed or saved. */
-export function isSecretRequest(
-  { ref, kind }: Pick<PlannedRequest, 'ref' | 'kind'>,
-  { isSecret }: SecretMasker,
-): boolean {
-  return kind === 'Secret' || (ref !== null && isSecret(ref))
+export function isSecretRequest({ ref, kind }: Pick<PlannedRequest, 'ref' | 'kind'>): boolean {
+  return kind === 'Secret' || (ref !== null && isSecretResource(ref.resource))
 }
 
 /** Masks Secret values before an object leaves the main process. */
-export function redactObject(
-  object: KubeObject | null,
+export function redactObject(object: KubeObject | null, request: PlannedRequest): KubeObject | null {
+  return maskSecrets(object, isSecretRequest(request))
+}
+
+/** Adds the kind to the patch of a Secret, so that its data is recognized. */
+function parseBody(request: PlannedRequest): unknown {
+  const body = typeof request.body === 'string' ? tryParseJsonExact(request.body) : null
+  return isSecretRequest(request) ? { kind: 'SecretList', items: [body] } : body
+}
+
+/** A policy or webhook can quote the new and the live values of a Secret. */
+export function redactMessages(
+  messages: readonly string[],
   request: PlannedRequest,
-  masker: SecretMasker,
-): KubeObject | null {
-  if (object === null) return null
-  return isSecretRequest(request, masker) ? masker.maskSecret(object) : object
+  live: KubeObject | null,
+): readonly string[] {
+  return messages.length === 0 ? messages : maskSecretsIn(messages, [parseBody(request), live])
+}
+
+export function redactError(
+  error: AppErrorBody,
+  request: PlannedRequest,
+  live: KubeObject | null,
+): AppErrorBody {
+  const [message = '', ...causes] = redactMessages([error.message, ...(error.causes ?? [])], request, live)
+  const warnings = error.warnings && redactMessages(error.warnings, request, live)
+  return { ...error, message, ...(error.causes && { causes }), ...(warnings && { warnings }) }
+}
+
+/** YAML that was copied from Gatehouse would overwrite real values with their masks. */
+export function findMaskedData(request: PlannedRequest): AppErrorBody | undefined {
+  if (typeof request.body !== 'string' || !hasFingerprint(request.body)) return undefined
+  if (![...collectSecretValues(parseBody(request))].some(hasFingerprint)) return undefined
+  return {
+    kind: 'invalid',
+    message: 'The object contains masked Secret values. Replace them with the real values.',
+  }
 }
 
 const maxBodyLength = 2_000_000
 
 /** Formats the request body for display, with Secret values masked. */
-export function formatBody(request: PlannedRequest, masker: SecretMasker): string {
+export function formatBody(request: PlannedRequest): string {
   const { body } = request
   if (body === undefined) return ''
   if (typeof body !== 'string') return `(${body.length} bytes)`
   const value = tryParseJsonExact(body)
-  if (value === undefined) return isSecretRequest(request, masker) ? '(hidden)' : body.slice(0, maxBodyLength)
-  const masked = isSecretRequest(request, masker) ? maskBody(value, masker) : value
+  if (typeof value !== 'object') return isSecretRequest(request) ? '(hidden)' : body.slice(0, maxBodyLength)
+  const masked = maskSecrets(value, isSecretRequest(request))
   return printYaml(masked).slice(0, maxBodyLength)
-}
-
-/** In a JSON Patch, any `value` can contain Secret data. Other bodies have the shape of the object. */
-function maskBody(value: unknown, { maskSecret }: SecretMasker): unknown {
-  if (isMapping(value)) return maskSecret(value as unknown as KubeObject)
-  if (!Array.isArray(value)) return '(hidden)'
-  return value.map(operation =>
-    isMapping(operation) && 'value' in operation ? { ...operation, value: '(hidden)' } : operation,
-  )
 }
 
 const maxValueLength = 4000

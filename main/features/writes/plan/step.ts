@@ -1,5 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { formatQuery } from '#main/cluster/session/index.ts'
+import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import {
   applyChanges,
@@ -23,7 +24,14 @@ import {
   maxVersionRetries,
   parseConflicts,
 } from './conflicts.ts'
-import { formatBody, isSecretRequest, redactObject } from './display.ts'
+import {
+  findMaskedData,
+  formatBody,
+  isSecretRequest,
+  redactError,
+  redactMessages,
+  redactObject,
+} from './display.ts'
 import { type DryRunResult, isDryRunRejection, readIfAllowed, sendDryRun } from './dryRun.ts'
 import { findImmutableChanges, parseImmutableErrors } from './immutable.ts'
 import { predictSecret, withoutOldSecretValues } from './lastApplied.ts'
@@ -63,12 +71,16 @@ export async function planStep(
   index: number,
   context: StepContext,
 ): Promise<PlannedStep> {
-  const { api, deps } = context
-  const { request, outcome } = await previewRequest(original, context)
+  const { api } = context
+  const knownError = original.knownError ?? findMaskedData(original)
+  const { request, outcome } = await previewRequest(
+    knownError ? { ...original, knownError } : original,
+    context,
+  )
   const isScale = parseRequestPath(request)?.subresource === 'scale'
-  const live = withDefaultReplicas(redactObject(outcome.live, request, deps))
-  const result = withDefaultReplicas(redactObject(outcome.result, request, deps))
-  const desired = getRedactedDesired(request, outcome.live, deps)
+  const live = withDefaultReplicas(redactObject(outcome.live, request))
+  const result = withDefaultReplicas(redactObject(outcome.result, request))
+  const desired = getRedactedDesired(request, outcome.live)
   const changes =
     result === null ? [] : await computeChanges(request, { live, result, desired, outcome }, context)
   const { problem } = outcome
@@ -106,14 +118,18 @@ export async function planStep(
       title: request.title,
       method: methodOf(request),
       path: `${finalRequest.path}${formatQuery(finalRequest)}`,
-      body: formatBody(request, deps),
+      body: formatBody(request),
       live,
       result,
       changes,
       immutableChanges,
       conflicts,
-      warnings: [...(request.warnings ?? []), ...outcome.warnings],
-      ...(problem === undefined ? {} : { problem: summarizeError(problem, conflicts, immutableChanges) }),
+      warnings: [...(request.warnings ?? []), ...redactMessages(outcome.warnings, request, outcome.live)],
+      ...(problem === undefined
+        ? {}
+        : {
+            problem: redactError(summarizeError(problem, conflicts, immutableChanges), request, outcome.live),
+          }),
       ...(position === undefined ? {} : { position }),
       hasDryRun: outcome.hasDryRun,
       isDryRunRejected: outcome.isDryRunRejected === true,
@@ -137,8 +153,7 @@ async function previewRequest(
   context: StepContext,
 ): Promise<{ readonly request: PlannedRequest; readonly outcome: PreviewOutcome }> {
   const outcome = await runDryRun(original, context)
-  if (!isSecretRequest(original, context.deps) || original.method === 'DELETE')
-    return { request: original, outcome }
+  if (!isSecretRequest(original) || original.method === 'DELETE') return { request: original, outcome }
   const { live, isDryRunRejected } = outcome
   const result =
     live !== null && isDryRunRejected
@@ -203,8 +218,8 @@ async function runDryRun(request: PlannedRequest, context: StepContext): Promise
   } catch (error) {
     if (!isAppError(error) || isCanceled(error)) throw error
     const { body } = error
-    const desired = getRedactedDesired(request, live, deps)
-    const conflicts = parseConflicts(body, desired, redactObject(live, request, deps))
+    const desired = getRedactedDesired(request, live)
+    const conflicts = parseConflicts(body, desired, redactObject(live, request))
     if (request.forcedFields === undefined && canForce(request, conflicts)) {
       const forcedFields = conflicts.map(({ field }) => field)
       const forcedOutcome = await runDryRun(withForce(request, forcedFields), context)
@@ -278,7 +293,7 @@ async function traceAdmission(
   const { ref } = request
   const isSubresource = (parseRequestPath(request)?.subresource ?? '') !== ''
   if (ref === null || result === null || isSubresource) return null
-  if (isSecretRequest(request, deps) || traceBudget.remaining <= 0) return null
+  if (isSecretRequest(request) || traceBudget.remaining <= 0) return null
   traceBudget.remaining--
   try {
     const object = live === null ? desired : toAdmissionInput(live, result, desired, schema)
@@ -321,16 +336,12 @@ function getDesiredObject(request: PlannedRequest, live: KubeObject | null): unk
   return desired ?? parseRequestBody(request)
 }
 
-function getRedactedDesired(
-  request: PlannedRequest,
-  live: KubeObject | null,
-  deps: WritesDependencies,
-): unknown {
+function getRedactedDesired(request: PlannedRequest, live: KubeObject | null): unknown {
   const desired = getDesiredObject(request, live)
   if (!isMapping(desired)) return null
-  return isSecretRequest(request, deps)
-    ? mergeStringData(deps.maskSecret(desired as unknown as KubeObject))
-    : desired
+  return isSecretRequest(request)
+    ? mergeStringData(maskSecrets(desired as unknown as KubeObject, true))
+    : maskSecrets(desired)
 }
 
 /** The API server merges `stringData` into `data`. */

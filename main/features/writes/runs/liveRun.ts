@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
 import { appError, isAppError } from '#shared/errors/index.ts'
 import type { Run, RunStep, StepPhase } from '#shared/ipc/index.ts'
+import { redactError, redactMessages } from '../plan/display.ts'
 import type { StoredPlan } from '../plan/plans.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { Executor, RunHandle } from '../types.ts'
@@ -165,9 +166,16 @@ export class LiveRun {
 
   #updateStep(index: number, state: Pick<RunStep, 'phase'> & Partial<RunStep>): void {
     const step = this.#steps[index]
-    if (step === undefined) return
+    const planned = this.storedPlan.steps[index]
+    if (step === undefined || planned === undefined) return
+    const { request, live } = planned
     const { note: _note, error: _error, ...rest } = step
-    this.#steps[index] = { ...rest, ...state }
+    this.#steps[index] = {
+      ...rest,
+      ...state,
+      ...(state.error && { error: redactError(state.error, request, live) }),
+      ...(state.warnings && { warnings: redactMessages(state.warnings, request, live) }),
+    }
     this.#schedulePublish()
   }
 

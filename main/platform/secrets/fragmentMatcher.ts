@@ -1,8 +1,8 @@
 const minFragmentLength = 8
 /** Beyond this many fragments, only prefixes are matched. */
 const maxFragments = 150_000
-/** A private-use code point that replaces each match. */
-const placeholder = '\u{F0000}'
+/** A private-use code point that replaces each match, since a Secret value could be a part of the final mask. */
+export const placeholder = '\u{F0000}'
 /** Ordinary words, which are not secret by themselves. */
 const wordPattern = /^(?:[a-z]+|[A-Z]+|-*[A-Z]+-*|[A-Za-z]?[a-z]+(?:[A-Z][a-z]*)+|[A-Za-z]?[a-z.:/_-]+)$/
 

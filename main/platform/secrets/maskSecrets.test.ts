@@ -1,20 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '#shared/kube/index.ts'
-import { maskSecretsDeep } from './masking.ts'
-
-/** Like the real mask, removes the values and the annotations that can repeat them. */
-const maskSecret = (object: KubeObject): KubeObject => {
-  const { data, stringData, metadata, ...rest } = object as KubeObject & {
-    data?: object
-    stringData?: object
-  }
-  const keys = [...Object.keys(data ?? {}), ...Object.keys(stringData ?? {})]
-  return {
-    ...rest,
-    metadata: { ...metadata, annotations: {} },
-    data: Object.fromEntries(keys.map(key => [key, 'masked'])),
-  }
-}
+import { maskSecrets } from './maskSecrets.ts'
 
 const encodedValue = Buffer.from('hidden-value').toString('base64')
 const annotations = {
@@ -38,7 +23,7 @@ it.each([
   ['a table', { kind: 'Table', metadata: {}, rows: [row, { ...row, object: secret }] }],
   ['a metadata-only response', { kind: 'PartialObjectMetadata', metadata: item.metadata }],
 ])('masks Secret values in %s', (_name, response) => {
-  const text = JSON.stringify(maskSecretsDeep(response, maskSecret, true))
+  const text = JSON.stringify(maskSecrets(response, true))
   expect(text).not.toContain('hidden-value')
   expect(text).not.toContain(encodedValue)
   expect(text).toContain('"a"')
@@ -47,7 +32,7 @@ it.each([
 it('masks only the Secrets in a mixed list', () => {
   const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'c' }, data: { a: 'plain' } }
   const list = { kind: 'List', items: [secret, configMap] }
-  const masked = maskSecretsDeep(list, maskSecret, false) as { readonly items: readonly unknown[] }
+  const masked = maskSecrets(list, false) as { readonly items: readonly unknown[] }
   expect(JSON.stringify(masked)).not.toContain(encodedValue)
   expect(masked.items[1]).toEqual(configMap)
 })
