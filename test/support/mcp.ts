@@ -132,8 +132,8 @@ export async function expectSameAsCli(
     mcp.call(words[0] ?? '', args),
     runCli([...words, '-o', 'json'], String(args.manifest ?? args.text ?? '')),
   ])
-  expect(texts[0]).toBe(cli.stdout)
-  expect(texts[0]).toContain(contains)
+  expect(JSON.parse(texts[0] ?? '')).toEqual({ ...JSON.parse(cli.stdout), counts: expect.any(Object) })
+  expect(cli.stdout).toContain(contains)
   expect(texts[1]).toMatch(new RegExp(`^Exit code ${cli.code}\\b`))
   expect(texts[1]).not.toMatch(/ …$/m)
   expect(isError).toBe(false)

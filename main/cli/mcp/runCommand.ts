@@ -20,7 +20,7 @@ export interface CliResult {
 }
 
 /** A command that prints more is stopped. */
-const maxOutputBytes = 64_000_000
+const maxOutputBytes = 256_000_000
 
 /** A separate process stays off the server's standard output, and frees everything when it is canceled. */
 export function runCommand({ args, input, limits, signal }: CliCall, cwd?: string): Promise<CliResult> {

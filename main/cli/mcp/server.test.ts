@@ -140,12 +140,41 @@ it('blocks a dry run below the tools', async () => {
   expect(stderr).toContain('gatehouse mcp sends no writes or dry runs')
 })
 
-it('returns an oversized result as an error that is not JSON', async () => {
-  const { isError, texts } = await (await connect('--max-result-bytes', '1000')).call('findings')
-  expect(isError).toBe(true)
-  expect(texts[0]).toMatch(/^Incomplete: the result exceeds the limit of 1000 bytes/)
-  expect(Buffer.byteLength(texts[1] ?? '')).toBeLessThanOrEqual(1002)
-  expect(() => JSON.parse(texts[1] ?? '')).toThrow()
+it('shortens an oversized result to valid JSON', async () => {
+  const {
+    isError,
+    texts: [json = ''],
+  } = await (await connect('--max-result-bytes', '3000')).call('findings')
+  const { counts, omittedItems, findings } = JSON.parse(json)
+  expect(isError).toBe(false)
+  expect(Buffer.byteLength(json)).toBeLessThanOrEqual(3000)
+  expect(findings[0].severity).toBe('high')
+  expect(findings.length + omittedItems['.findings']).toBe(counts.findings.total)
+})
+
+it('returns the verdict of every object in a large manifest', async () => {
+  const labels = { app: 'web' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web:latest' }] } }
+  const deployments = Array.from({ length: 35 }, (_, index) => ({
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: `web-${index}`, namespace: 'mcp' },
+    spec: { selector: { matchLabels: labels }, template },
+  }))
+  const {
+    isError,
+    texts: [json = ''],
+  } = await mcp.call('trace', { manifest: toManifest(...deployments) })
+  expect(isError).toBe(false)
+  expect(json).toMatch(/^{"version":1,"counts":{"traces":{"total":35,"allowed":35/)
+  expect(JSON.parse(json).traces).toHaveLength(35)
+})
+
+it('rejects an oversized request, and serves the next one', async () => {
+  await expect(mcp.call('trace', { manifest: '"id":0}\\'.repeat(1_400_000) })).rejects.toThrow(
+    'limit of 10 MB',
+  )
+  expect((await mcp.call('test', { files: suiteFiles })).isError).toBe(false)
 })
 
 /** A kubeconfig whose contexts differ in the path of their server. */
