@@ -86,7 +86,9 @@ describe('gatehouse findings', () => {
     const { stdout } = await run('--snapshot', invalidSnapshot, '-o', 'sarif')
     const log = JSON.parse(stdout)
     const [{ tool, results, invocations }] = log.runs
-    expect(invocations[0].executionSuccessful).toBe(false)
+    expect(invocations[0].toolExecutionNotifications).toContainEqual(
+      expect.objectContaining({ level: 'warning' }),
+    )
     expect(JSON.stringify(invocations[0].toolExecutionNotifications)).toContain('Namespace')
     expect(log.version).toBe('2.1.0')
     for (const { ruleId, ruleIndex, level } of results) {

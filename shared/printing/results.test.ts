@@ -25,12 +25,24 @@ describe('SARIF', () => {
     expect(parseSarif(sarifOf(result({ message }))).results[0]?.message).toEqual({ text }),
   )
 
-  it('marks a run with gaps as unsuccessful and lists them', () => {
+  it('keeps the 25,000 most severe results, and reports the cut', () => {
+    const results = [
+      ...Array<CheckResult>(25_000).fill(result({ level: 'note' })),
+      result({ level: 'error' }),
+    ]
+    const [run] = JSON.parse(formatSarif(report({ results }), '1')).runs
+    expect([run.results.length, run.results[0].level]).toEqual([25_000, 'error'])
+    expect(run.invocations[0].toolExecutionNotifications).toEqual([
+      { level: 'warning', message: { text: expect.stringContaining('of 25,001 results') } },
+    ])
+  })
+
+  it('lists gaps as warnings of a successful run', () => {
     const getInvocation = (gaps: readonly string[]) =>
       parseSarif(formatSarif(report({ gaps, assumptions: ['a'], skipped: ['s'] }), '1')).invocations[0]
     expect(getInvocation([])?.executionSuccessful).toBe(true)
     expect(getInvocation(['[x](y)'])).toEqual({
-      executionSuccessful: false,
+      executionSuccessful: true,
       toolExecutionNotifications: [
         { level: 'warning', message: { text: '[x\\](y)' } },
         { level: 'note', message: { text: 'a' } },

@@ -42,7 +42,7 @@ export interface CheckReport {
   readonly results: readonly CheckResult[]
   /** Why the results are incomplete. */
   readonly gaps: readonly string[]
-  /** What else was not checked. Unlike gaps, these do not mark a SARIF run as unsuccessful. */
+  /** What else was not checked. Unlike gaps, these do not make the results incomplete. */
   readonly skipped: readonly string[]
   readonly assumptions: readonly string[]
 }

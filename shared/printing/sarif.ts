@@ -1,8 +1,17 @@
-import { type CheckReport, type CheckResult, formatResultObject, type ResultLocation } from './results.ts'
+import {
+  type CheckReport,
+  type CheckResult,
+  formatResultObject,
+  type ResultLocation,
+  summarize,
+} from './results.ts'
+
+/** GitHub rejects a run with more results. */
+const maxResults = 25_000
 
 /** Formats a report as a SARIF (Static Analysis Results Interchange Format) 2.1.0 log. */
 export function formatSarif(report: CheckReport, toolVersion: string): string {
-  const { results, gaps, skipped, assumptions } = report
+  const { results, gaps, skipped, assumptions } = limitResults(report)
   const rules = [...new Map(results.map(result => [result.rule, result])).values()]
   const ruleIndexes = new Map(rules.map(({ rule }, index) => [rule, index]))
   const toNotifications = (level: 'warning' | 'note', texts: readonly string[]): readonly object[] =>
@@ -11,7 +20,8 @@ export function formatSarif(report: CheckReport, toolVersion: string): string {
     tool: { driver: { name: 'Gatehouse', version: toolVersion, rules: rules.map(toRule) } },
     invocations: [
       {
-        executionSuccessful: gaps.length === 0,
+        // GitHub rejects the upload of an unsuccessful run, so gaps are only notifications.
+        executionSuccessful: true,
         toolExecutionNotifications: [
           ...toNotifications('warning', gaps),
           ...toNotifications('note', [...assumptions, ...skipped]),
@@ -22,6 +32,12 @@ export function formatSarif(report: CheckReport, toolVersion: string): string {
   }
   const log = { $schema: 'https://json.schemastore.org/sarif-2.1.0.json', version: '2.1.0', runs: [run] }
   return `${JSON.stringify(log, null, 2)}\n`
+}
+
+function limitResults(report: CheckReport): CheckReport {
+  if (report.results.length <= maxResults) return report
+  const gap = `Only the ${maxResults.toLocaleString('en')} most severe of ${report.results.length.toLocaleString('en')} results are listed. Use JSON output for the others.`
+  return { ...report, results: summarize(report).results.slice(0, maxResults), gaps: [...report.gaps, gap] }
 }
 
 /** GitHub requires all three texts, also for a rule that is only a name, such as a policy. */

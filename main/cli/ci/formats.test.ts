@@ -181,7 +181,9 @@ it.each([
       return result.stdout
     }
     await print('json')
-    expect(parseSarif(await print('sarif')).invocations[0]?.executionSuccessful).toBe(false)
+    expect(parseSarif(await print('sarif')).invocations[0]?.toolExecutionNotifications).toContainEqual(
+      expect.objectContaining({ level: 'warning' }),
+    )
     expect(await print('markdown')).toContain('**Incomplete**')
     expect(await print('github')).toContain('::warning title=Incomplete::')
   },

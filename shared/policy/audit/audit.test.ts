@@ -303,7 +303,7 @@ it('counts findings beyond the limits and reports the truncation in JSON and SAR
   })
   expect(JSON.parse(formatAuditSarif(report, '1.0')).runs[0].invocations).toEqual([
     {
-      executionSuccessful: false,
+      executionSuccessful: true,
       toolExecutionNotifications: [
         { level: 'warning', message: { text: 'Cannot list pods.' } },
         { level: 'warning', message: { text: truncationNote } },

@@ -113,10 +113,10 @@ it('exports engine results in a separate JSON field and as SARIF notes by defaul
     JSON.parse(formatAuditSarif({ ...report, countEngines }, '1')).runs[0]
   expect(getSarifRun(false)).toMatchObject({
     results: [{ level: 'note' }],
-    invocations: [{ executionSuccessful: true }],
+    invocations: [{ toolExecutionNotifications: [{ level: 'note' }] }],
   })
   expect(getSarifRun(true)).toMatchObject({
     results: [{ level: 'error' }],
-    invocations: [{ executionSuccessful: false }],
+    invocations: [{ toolExecutionNotifications: [{ level: 'warning' }] }],
   })
 })

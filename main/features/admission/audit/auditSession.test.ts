@@ -196,7 +196,9 @@ it.each([
       expect(text).toContain(`it stopped after ${done.toLocaleString('en-US')} of 20,000 objects.`)
       expect(text.split('ValidatingAdmissionPolicy').length).toBeGreaterThan(done)
     }
-    expect((await session.exportFile('sarif', signal)).text).toContain('"executionSuccessful": false')
+    expect((await session.exportFile('sarif', signal)).text).toMatch(
+      /"toolExecutionNotifications": \[\s*{\s*"level": "warning"/,
+    )
   },
   120_000,
 )
