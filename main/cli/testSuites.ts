@@ -1,10 +1,12 @@
 /** Finds, reads and runs policy test suites. */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import { getBuiltInResources, getBuiltInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import type { RegoResult } from '#shared/admission/engines/model.ts'
 import { errorMessage } from '#shared/errors/index.ts'
+import { findKindCaseError } from '#shared/kinds/index.ts'
 import type { Fields } from '#shared/kube/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
@@ -117,6 +119,10 @@ function createLoader(suiteFile: string): (file: string, path: SuiteError['path'
   const read = (file: string): readonly Fields[] => {
     const parsed = readObjects(readText(file))
     if (!parsed.ok) throw new Error(`${basename(file)}:${parsed.line}: ${parsed.message}`)
+    for (const { object, line } of parsed.objects) {
+      const error = findKindCaseError(object)
+      if (error !== undefined) throw new Error(`${basename(file)}:${line}: ${error}`)
+    }
     return parsed.objects.map(({ object }) => object)
   }
   return (file, path) => {

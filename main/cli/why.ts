@@ -1,9 +1,11 @@
 import type { Command } from 'commander'
+import { readUpTo } from '#main/cluster/api/index.ts'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { formatGatehouseCommand } from '#shared/commands/index.ts'
 import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
+import { decodeText } from '#shared/manifest/encoding.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { objectReference } from './objectReference.ts'
@@ -30,11 +32,9 @@ export function addWhyCommand(program: Command): void {
 
 async function readErrorText(argument = '-'): Promise<string> {
   let text = argument === '-' ? '' : argument
+  // A character takes at most four bytes in any encoding.
   if (argument === '-' && !process.stdin.isTTY)
-    for await (const chunk of process.stdin.setEncoding('utf8')) {
-      text += chunk
-      if (text.length > maxErrorLength) break
-    }
+    text = decodeText(await readUpTo(process.stdin, 4 * maxErrorLength)).text.toWellFormed()
   if (text.length > maxErrorLength)
     throw new UsageError(`The text is longer than ${maxErrorLength} characters. Pass only the error.`)
   if (text.trim() === '')

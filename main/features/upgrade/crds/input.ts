@@ -1,5 +1,6 @@
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import { appError } from '#shared/errors/index.ts'
+import { findKindCaseError } from '#shared/kinds/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
@@ -22,6 +23,8 @@ export function parseCrds(files: readonly ManifestFile[]): readonly KubeObject[]
     nodeCount += parsed.nodeCount
     if (nodeCount > manifestLimits.nodes) fail(new LimitError('nodes').message)
     for (const { object, line } of parsed.objects) {
+      const caseError = findKindCaseError(object)
+      if (caseError !== undefined) fail(`${file}:${line}: ${caseError}`)
       if (object.kind !== 'CustomResourceDefinition') continue
       const name = textAt(object, 'metadata', 'name')
       if (name === '') fail(`${file}:${line}: The CRD has no metadata.name.`)

@@ -1,6 +1,6 @@
 import type { ExtraKinds } from '#main/offline/simulator/catalog/inferred.ts'
 import { PackedObject, SnapshotStore, type StoredResource } from '#main/offline/simulator/store/index.ts'
-import { type KubeObject, parseJsonExact } from '#shared/kube/index.ts'
+import { type KubeObject, kindError, parseJsonExact, textAt } from '#shared/kube/index.ts'
 import { convertToV1 } from './conversion.ts'
 import { type CrdKind, parseCrdKind } from './crdKind.ts'
 import { getExtraKinds, type KindMapping, resolveKindMapping } from './kindMapping.ts'
@@ -31,6 +31,7 @@ const namespaceResource: StoredResource = { group: '', resource: 'namespaces' }
 export function finalizeSnapshot(collector: ObjectCollector, builtIn: BuiltInKinds): LoadedSnapshot {
   convertOldVersions(collector)
   const crdKinds = collectCrdKinds(collector)
+  rejectMiscasedKinds(collector, crdKinds)
   const mappings = new Map<KindBucket, KindMapping>()
   for (const bucket of collector.kinds.values())
     mappings.set(bucket, resolveKindMapping(bucket, builtIn, crdKinds))
@@ -81,6 +82,25 @@ function collectCrdKinds(collector: ObjectCollector): ReadonlyMap<string, CrdKin
     if (kind !== null) crdKinds.set(`${kind.group}/${kind.kind}`, kind)
   }
   return crdKinds
+}
+
+/** The kinds that CRDs and ConstraintTemplates define are known only after all files are read. */
+function rejectMiscasedKinds(collector: ObjectCollector, crdKinds: ReadonlyMap<string, CrdKind>): void {
+  const buckets = [...collector.kinds.values()]
+  const constraintKinds = buckets
+    .filter(({ kind }) => kind === 'ConstraintTemplate')
+    .flatMap(({ objects }) => [...objects.values()].map(parseObject))
+    .map(template => ({
+      group: 'constraints.gatekeeper.sh',
+      kind: textAt(template, 'spec', 'crd', 'spec', 'names', 'kind'),
+    }))
+  const keyOf = ({ group, kind }: Pick<CrdKind, 'group' | 'kind'>): string => `${group}/${kind.toLowerCase()}`
+  const definitions = Map.groupBy([...crdKinds.values(), ...constraintKinds], keyOf)
+  for (const bucket of buckets) {
+    const spellings = definitions.get(keyOf(bucket))?.map(({ kind }) => kind) ?? [bucket.kind]
+    const error = spellings.includes(bucket.kind) ? undefined : kindError(bucket.kind, spellings[0])
+    if (error !== undefined) collector.rejectKind(bucket, error)
+  }
 }
 
 function parseObject({ bytes }: CollectedObject): KubeObject {

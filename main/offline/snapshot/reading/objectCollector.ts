@@ -1,4 +1,5 @@
 import { getOrCreate } from '#shared/async/index.ts'
+import { findKindCaseError } from '#shared/kinds/index.ts'
 import {
   type Fields,
   fieldsOf,
@@ -145,7 +146,10 @@ export class ObjectCollector {
   #validateTypeMeta(apiVersion: string, kind: string): string | undefined {
     if (apiVersion === '' || kind === '')
       return 'This is not a Kubernetes object: it has no apiVersion or no kind.'
-    return kindError(kind, this.#builtInKinds.canonicalName(parseApiVersion(apiVersion).group, kind))
+    return (
+      findKindCaseError({ apiVersion, kind }) ??
+      kindError(kind, this.#builtInKinds.canonicalName(parseApiVersion(apiVersion).group, kind))
+    )
   }
 
   #store(object: KubeObject, gvk: GroupVersionKind, location: SourceLocation): void {
@@ -200,6 +204,13 @@ export class ObjectCollector {
       'duplicate',
     )
     return false
+  }
+
+  /** Drops the objects of a kind, and reports each of them. */
+  rejectKind({ group, version, kind, objects }: KindBucket, message: string): void {
+    for (const { file, line } of objects.values()) this.#problems.add(file, line, message)
+    this.#objectCount -= objects.size
+    this.kinds.delete(`${group}/${version}/${kind}`)
   }
 
   #getBucket({ group, version, kind }: GroupVersionKind): KindBucket {
