@@ -129,7 +129,7 @@ export async function createServices(options: EngineOptions) {
 }
 
 export const createErrorLogger = (log: Log, component: string) => (error: unknown) =>
-  log.error(component, { error: String(error) })
+  log.error(component, { error: (error instanceof Error && error.stack) || String(error) })
 
 interface ContextServices {
   readonly settings: SettingsStore

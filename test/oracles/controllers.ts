@@ -2,11 +2,11 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, openSync, readFileSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseAllDocuments } from 'yaml'
 import { fieldsOf, type KubeObject, listOf, textAt } from '#shared/kube/index.ts'
+import { freePort } from '../../build/freePort.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 
 export interface Controller {
@@ -59,14 +59,6 @@ async function install(cluster: Cluster, items: readonly KubeObject[]): Promise<
   const { code, stderr } = await cluster.kubectl(['apply', '--server-side', '-f', '-'], { input })
   if (code !== 0) throw new Error(`Could not install the controller's objects: ${stderr}`)
   await cluster.kubectl(['wait', '--for=condition=Established', 'crd', '--all'])
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await once(server.close(), 'close')
-  return port
 }
 
 interface LaunchOptions {

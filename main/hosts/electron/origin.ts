@@ -1,5 +1,7 @@
+import { devOrigin } from '../development.ts'
+
 export const appScheme = 'app'
-export const appOrigin = `${appScheme}://gatehouse`
+export const appOrigin: string = devOrigin || `${appScheme}://gatehouse`
 
 /** Whether the URL belongs to the app. Used to validate the sender of every IPC message. */
 export function isAppUrl(url: string): boolean {
@@ -11,7 +13,13 @@ export function isAppUrl(url: string): boolean {
  * @param allowDevTools also allows `devtools:` URLs
  */
 export function canLoadUrl(url: string, allowDevTools: boolean): boolean {
-  return isAppUrl(url) || /^(data|blob):/.test(url) || (allowDevTools && url.startsWith('devtools://'))
+  const isHotReloadSocket = devOrigin !== '' && isAppUrl(url.replace(/^ws:/, 'http:'))
+  return (
+    isAppUrl(url) ||
+    isHotReloadSocket ||
+    /^(data|blob):/.test(url) ||
+    (allowDevTools && url.startsWith('devtools://'))
+  )
 }
 
 /**

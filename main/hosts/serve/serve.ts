@@ -5,6 +5,7 @@ import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
 import { Connection, type ErrorLogger } from '#main/platform/ipc/router.ts'
 import type { Handlers } from '#shared/ipc/index.ts'
+import { devOrigin } from '../development.ts'
 import { serveStaticFile } from '../staticFiles.ts'
 import { Authenticator } from './authenticator.ts'
 
@@ -35,6 +36,8 @@ export async function serve(options: ServeOptions): Promise<ServeHost> {
   await once(server.listen(options.port, '127.0.0.1'), 'listening')
   const port = (server.address() as AddressInfo).port
   const allowedHosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`, `[::1]:${port}`])
+  const origin = devOrigin || `http://127.0.0.1:${port}`
+  if (devOrigin !== '') allowedHosts.add(new URL(devOrigin).host)
   const wsServer = new WebSocketServer({ noServer: true, maxPayload: 1024 * 1024, perMessageDeflate: false })
   const connections = new Set<Connection>()
 
@@ -52,7 +55,7 @@ export async function serve(options: ServeOptions): Promise<ServeHost> {
     )
   })
   return {
-    address: `http://127.0.0.1:${port}/#token=${authenticator.token}`,
+    address: `${origin}/#token=${authenticator.token}`,
     port,
     close: async () => {
       // Release subscriptions now instead of waiting for each socket's close event.
