@@ -1,4 +1,4 @@
-/** The contracts of releases 1 (00fd7aa) and 2 (434f9b4), recorded by record.ts. Later releases may only add to them. */
+/** The contracts of every release. Later releases may only add to them. */
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -8,14 +8,13 @@ import { parseAddress } from '../../renderer/routing/address.ts'
 import { findingIds } from '../../shared/admission/findings/ids.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { observe } from './observe.ts'
+import { releases } from './releases.ts'
 
 const runCli = warmCli()
 
 /** The entries of one recorded file in every release. */
 async function recorded<Entry>(name: string): Promise<Entry[]> {
-  const files = ['release-1', 'release-2'].map(release =>
-    join(import.meta.dirname, '../cases', release, name),
-  )
+  const files = releases.map(release => join(import.meta.dirname, '../cases', release, name))
   return (await Promise.all(files.map(file => readFile(file, 'utf8')))).flatMap(text => JSON.parse(text))
 }
 
@@ -31,11 +30,11 @@ const corrected: Record<string, RegExp> = {
 
 it.for([...Map.groupBy(commands, ({ command }) => command)])(
   'gatehouse %s',
-  async ([command, releases], { onTestFinished }) => {
+  async ([command, recordings], { onTestFinished }) => {
     const home = await mkdtemp(join(tmpdir(), 'gatehouse-compat-'))
     onTestFinished(() => rm(home, { recursive: true }))
     const { code, contract } = await observe(command, { home }, runCli)
-    for (const released of releases) {
+    for (const released of recordings) {
       const missing = released.contract.filter(
         entry => !contract.includes(entry) && !corrected[command]?.test(entry),
       )
@@ -48,7 +47,7 @@ it.each(addresses)('opens $address', ({ address, route }) => {
   expect(parseAddress(address)).toMatchObject(route)
 })
 
-// Both releases rejected links that contain line breaks.
+// All releases rejected links that contain line breaks.
 it.each(addresses.filter(({ address }) => !address.includes('%0A')))(
   'opens $address as a link',
   ({ address, route }) => {

@@ -24,7 +24,7 @@ function contractOf(command: string, output: string): readonly string[] {
 }
 
 /** One `path: type` entry for each value. The items of an array share a path. */
-function shapeOf(value: unknown, path: string): readonly string[] {
+export function shapeOf(value: unknown, path: string): readonly string[] {
   if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap(item => shapeOf(item, `${path}[]`))]
   if (value === null) return [`${path}: null`]
   if (typeof value !== 'object') return [`${path}: ${typeof value}`]

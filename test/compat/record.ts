@@ -10,6 +10,9 @@ import { connectClient } from '../client/index.ts'
 import { startCluster } from '../cluster/harness/index.ts'
 import { startApp } from '../e2e/app.ts'
 import { observe } from './observe.ts'
+import { readDriftFingerprints } from './observeDrift.ts'
+import { observeMcp } from './observeMcp.ts'
+import { recordTimeline } from './recordTimeline.ts'
 
 const [checkout = '', output = ''] = process.argv.slice(2)
 const cli = resolve(checkout, 'dist/main/cli.js')
@@ -19,11 +22,13 @@ const save = (name: string, value: unknown) =>
   writeFile(join(output, name), `${JSON.stringify(value, null, 2)}\n`)
 await mkdir(output)
 
+const twoClusters = '--snapshot staging.yaml --snapshot production.yaml --assume-complete'
 const commands = [
   ...['serve', 'contexts', 'get', 'diff', 'apply', 'trace', 'audit', 'findings', 'explain'].map(
     name => `${name} --help`,
   ),
   ...['health', 'tree', 'search', 'test', 'who-can', 'network'].map(name => `${name} --help`),
+  ...['problems', 'why', 'check-upgrade', 'drift', 'timeline', 'report', 'mcp'].map(name => `${name} --help`),
   '--version',
   'unknown-command',
   'serve --port 70000',
@@ -67,13 +72,27 @@ const commands = [
   'trace -f configmap.yaml --snapshot policy.yaml --assume-complete --fail-on-pods -o json',
   'audit --fail-on error --fail-on-engines -o json',
   'findings --include access network -o json',
+  'problems -o json',
+  'problems --snapshot configmap.yaml --assume-complete -o json',
+  'why unrecognized -o json',
+  'check-upgrade --to 1.37 -o json',
+  'check-upgrade -f crd.yaml --snapshot staging.yaml --assume-complete -o json',
+  'check-upgrade -f crd.yaml --snapshot staging.yaml --assume-complete -o sarif',
+  ...['json', 'csv', 'markdown'].map(format => `drift ${twoClusters} -o ${format}`),
+  `report ${twoClusters} -o html`,
+  'timeline --snapshot staging.yaml --assume-complete --since 7d -o json',
+  'timeline --since soon',
+  ...['sarif', 'github', 'markdown'].map(
+    format => `trace -f configmap.yaml --snapshot policy.yaml --assume-complete -o ${format}`,
+  ),
 ]
 const observed = []
 for (const command of commands) observed.push({ command, ...(await observe(command, { home, cli })) })
 await save('commands.json', observed)
+await save('mcp.json', await observeMcp(home, cli))
 await save('findingIds.json', (await load('shared/admission/findings/ids.ts')).findingIds)
 
-const { addressOf, parseAddress } = await load('renderer/routing/address.ts')
+const { urlFor, formatAddress, parseAddress } = await load('renderer/routing/address.ts')
 const context = 'sample'
 const refTo = (resource: string, namespace: string, name: string, group = ''): ObjectRef => ({
   resource: { group, version: 'v1', resource },
@@ -89,38 +108,38 @@ const question = {
   user: { username: 'dev', groups: ['team'] },
 }
 const addresses: string[] = [
-  addressOf.contexts(),
-  addressOf.settings(),
-  addressOf.diagnostics(),
-  addressOf.context('/home/user/.kube/config#arn:aws:eks/prod'),
+  urlFor.contexts(),
+  urlFor.settings(),
+  urlFor.diagnostics(),
+  urlFor.context('/home/user/.kube/config#arn:aws:eks/prod'),
   ...['overview', 'policies', 'webhooks', 'events', 'usage', 'drafts', 'journal', 'fleet'].map(view =>
-    addressOf[view](context),
+    urlFor.view(context, view),
   ),
-  addressOf.findings(context, 'key'),
-  addressOf.edit(context, 'id'),
-  addressOf.explorer(context, {
+  urlFor.findings(context, 'key'),
+  urlFor.edit(context, 'id'),
+  urlFor.explorer(context, {
     tab: 'schema',
     kind: 'apps/v1/Deployment',
     path: 'spec',
     operation: 'listCoreV1Node',
   }),
-  addressOf.compare(context, {
+  urlFor.compare(context, {
     before: { context, ref: web },
     after: { context, ref: { ...web, name: 'cart' } },
   }),
-  addressOf.compare(context, {
+  urlFor.compare(context, {
     tab: 'manifests',
     path: '~/manifests',
     other: 'prod',
     kind: 'apps/deployments',
   }),
-  addressOf.logs(context, { type: 'object', ref: web }),
-  addressOf.logs(context, { type: 'selector', namespace: 'shop', labelSelector: 'app=web' }),
-  addressOf.audit(context, { policies: ['no-data'], namespaces: ['shop'] }),
-  addressOf.scratchpad(context, { text: 'object.spec.replicas > 1' }, question),
-  addressOf.trace(context, question).replace('/whatif', '/pipeline'),
-  addressOf.trace(context, { object: { type: 'text', text }, assumeWebhooks: 'allow' }),
-  addressOf.list(context, web.resource, {
+  urlFor.logs(context, { type: 'object', ref: web }),
+  urlFor.logs(context, { type: 'selector', namespace: 'shop', labelSelector: 'app=web' }),
+  urlFor.audit(context, { policies: ['no-data'], namespaces: ['shop'] }),
+  urlFor.playground(context, { text: 'object.spec.replicas > 1' }, question),
+  urlFor.trace(context, question).replace('/whatif', '/pipeline'),
+  urlFor.trace(context, { object: { type: 'text', text }, assumeWebhooks: 'allow' }),
+  urlFor.list(context, web.resource, {
     ...{
       namespaces: ['shop', 'payments'],
       filter: 'web',
@@ -135,25 +154,38 @@ const addresses: string[] = [
       row: 3,
     },
   }),
-  addressOf.object(context, refTo('namespaces', '', 'shop')),
-  addressOf.object(context, web, 'yaml'),
-  addressOf.object(context, web, 'map'),
-  addressOf.settings('shortcuts'),
-  addressOf.map(context),
-  addressOf.map(context, 'shop', 'web'),
-  addressOf.helm(context),
-  addressOf.helm(context, 'shop', 'web', 'values'),
-  addressOf.view(context, 'coverage', { namespace: 'shop' }),
-  addressOf.view(context, 'network', { from: 'shop/deploy/web', to: 'shop/deploy/cart', port: '80' }),
-  addressOf.view(context, 'network', { tab: 'policies', cell: 'shop/payments', focus: 'shop/deploy/web' }),
-  addressOf.whoCan(context, web),
-  addressOf.access(context, { tab: 'compare', subject: 'dev', other: 'ops', cluster: 'prod', schema: 'uid' }),
-  addressOf.cause(context, {
+  urlFor.object(context, refTo('namespaces', '', 'shop')),
+  urlFor.object(context, web, 'yaml'),
+  urlFor.object(context, web, 'map'),
+  urlFor.settings('shortcuts'),
+  urlFor.map(context),
+  urlFor.map(context, 'shop', 'web'),
+  urlFor.helm(context),
+  urlFor.helm(context, 'shop', 'web', 'values'),
+  formatAddress({ view: 'coverage', context, namespace: 'shop' }),
+  formatAddress({ view: 'apis', context, name: 'widgets.example.test' }),
+  formatAddress({ view: 'upgrade', context, to: '1.37' }),
+  formatAddress({ view: 'timeline', context, since: '6h', problem: 'id' }),
+  urlFor.drift({ reference: context, contexts: ['staging', 'prod'], item: 'id', column: 'prod' }),
+  urlFor.drift({ group: 'Europe', category: 'policy', filter: 'web', includeSame: true }),
+  formatAddress({
+    view: 'network',
+    context,
+    place: { from: 'shop/deploy/web', to: 'shop/deploy/cart', port: '80' },
+  }),
+  formatAddress({
+    view: 'network',
+    context,
+    place: { tab: 'policies', cell: 'shop/payments', focus: 'shop/deploy/web' },
+  }),
+  urlFor.whoCan(context, web),
+  urlFor.access(context, { tab: 'compare', subject: 'dev', other: 'ops', cluster: 'prod', schema: 'uid' }),
+  urlFor.cause(context, {
     type: 'policy',
     selection: { policy: 'no-data', binding: 'all', rules: ['0'] },
   }),
-  addressOf.cause(context, { type: 'webhook', selection: { webhook: 'a.example.com', configuration: 'a' } }),
-  addressOf.cause(context, {
+  urlFor.cause(context, { type: 'webhook', selection: { webhook: 'a.example.com', configuration: 'a' } }),
+  urlFor.cause(context, {
     type: 'object',
     ref: web,
     violation: { level: 'baseline', checks: ['hostPorts'] },
@@ -165,9 +197,11 @@ await save(
 )
 
 await using cluster = await startCluster()
+await recordTimeline(cluster, { home, cli })
 const app = await startApp({ cli, dataFolder: home, kubeconfig: cluster.kubeconfig })
 const client = await connectClient(app.url)
 const real = `${cluster.kubeconfig}#test-cluster`
+await client.call('settings.change', { recordTimeline: false })
 for (const id of [context, real]) {
   await client.call('contexts.open', { context: id })
   await client.open('resources.discovery', { context: id }).until(({ readAt }) => readAt > 0)
@@ -216,11 +250,14 @@ for (const draft of [{ ref: refTo('configmaps', 'shop', 'feature-flags') }, { re
   })
 }
 const tabs = [
-  addressOf.policies(context),
-  addressOf.list(context, web.resource),
-  addressOf.object(context, web, 'yaml'),
+  urlFor.policies(context),
+  urlFor.list(context, web.resource),
+  urlFor.object(context, web, 'yaml'),
 ]
 await client.call('settings.change', {
+  contextAliases: { [real]: 'Zürich' },
+  clusterGroups: [{ name: 'Europe', contexts: [context, real] }],
+  expectedDrift: { [real]: await readDriftFingerprints(client) },
   theme: 'dark',
   rail: [context],
   tabs: { [context]: { addresses: tabs, active: 2, preview: 1 } },
@@ -247,6 +284,8 @@ await cp(join(home, 'config/gatehouse'), join(output, 'settings'), {
 const settingsFile = join(output, 'settings/settings.json')
 await writeFile(
   settingsFile,
-  (await readFile(settingsFile, 'utf8')).replaceAll(cluster.kubeconfig, '/home/user/.kube/config'),
+  (await readFile(settingsFile, 'utf8'))
+    .replaceAll(cluster.kubeconfig, '/home/user/.kube/config')
+    .replaceAll(cluster.dir, '/home/user/.kube'),
 )
 await rm(home, { recursive: true })

@@ -15,11 +15,11 @@ export interface McpClient {
 }
 
 /** Starts the built `gatehouse mcp`. Close `client` to stop it. */
-export async function connectMcp(args: readonly string[], home: string): Promise<McpClient> {
+export async function connectMcp(args: readonly string[], home: string, cli = builtCli): Promise<McpClient> {
   const client = new Client({ name: 'test', version: '0' })
   const server = {
     command: process.execPath,
-    args: [builtCli, 'mcp', ...args],
+    args: [cli, 'mcp', ...args],
     env: isolatedEnv(home),
     cwd: home,
   }

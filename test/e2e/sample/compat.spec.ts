@@ -1,8 +1,9 @@
-/** Opens the settings that test/compat/record.ts recorded from releases 1 (00fd7aa) and 2 (434f9b4). */
+/** Opens the settings that test/compat/record.ts recorded from every release. */
 import { cp, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { connectClient } from '../../client/index.ts'
+import { releases } from '../../compat/releases.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { startApp } from '../app.ts'
 import { expect, test } from '../fixtures.ts'
@@ -13,7 +14,7 @@ async function createHome(recordedDir: string) {
   return home
 }
 
-for (const release of ['release-1', 'release-2']) {
+for (const release of releases) {
   const recordedDir = join(import.meta.dirname, '../../cases', release, 'settings')
 
   test(`restores the tabs of ${release}`, async ({ open, page }) => {
@@ -55,6 +56,7 @@ for (const release of ['release-1', 'release-2']) {
         canSend: false,
         steps: [{ result: { data: { text: 'hello' } } }],
       })
+      expect(await client.open('settings.storageWarnings', {}).until(anyState)).toEqual([])
     } finally {
       client.close()
       await app.stop()
