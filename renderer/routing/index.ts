@@ -8,7 +8,7 @@ export type { DriftParams } from './driftRoute.ts'
 export type { ExplorerParams } from './explorerParams.ts'
 export type { ListQuery } from './listQuery.ts'
 export * from './logParams.ts'
+export { mapContexts } from './mapContexts.ts'
 export * from './navigation.ts'
 export { ContextOpener, useContextOpener } from './opener.ts'
-
 export { type AccessParams, type NetworkParams, routes } from './routes.ts'

@@ -1,4 +1,4 @@
-import { type Address, formatAddress, parseAddress } from '#renderer/routing/index.ts'
+import { type Address, formatAddress, mapContexts, parseAddress } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
@@ -16,18 +16,25 @@ export function resolveLink(
   contexts: readonly ContextEntry[],
   isOpen: (context: ContextId) => boolean,
 ): LinkOutcome {
-  const address = parseAddress(text)
-  if (address === null) return { type: 'notFound', name: null }
+  const parsed = parseAddress(text)
+  if (parsed === null) return { type: 'notFound', name: null }
+  const address = mapContexts(parsed, context => {
+    const [match, ...others] = findContexts(context, contexts)
+    return match !== undefined && others.length === 0 ? match.id : context
+  })
   if (!('context' in address)) return { type: 'navigate', address: formatAddress(address) }
-  const exactMatches = contexts.filter(({ id }) => id === address.context)
-  const candidates =
-    exactMatches.length > 0 ? exactMatches : contexts.filter(({ name }) => name === address.context)
+  const candidates = findContexts(address.context, contexts)
   const [first, ...others] = candidates
   if (first === undefined) return { type: 'notFound', name: address.context }
   const filtered = omitClosedContexts(address, isOpen)
   if (others.length === 0 && isOpen(first.id))
     return { type: 'navigate', address: formatAddress({ ...filtered, context: first.id }) }
   return { type: 'confirm', candidates, address: filtered }
+}
+
+function findContexts(idOrName: string, contexts: readonly ContextEntry[]): readonly ContextEntry[] {
+  const exactMatches = contexts.filter(({ id }) => id === idOrName)
+  return exactMatches.length > 0 ? exactMatches : contexts.filter(({ name }) => name === idOrName)
 }
 
 /** Drops closed contexts from a multi-context list, because the user confirms only the primary context. */

@@ -110,6 +110,10 @@ function configureApp(folder: string): void {
 function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows {
   const { log, settings, handlers } = engine
   const wake = throttle(() => engine.wake(), wakeThrottleMs, systemClock)
+  // Connections may have been lost while the machine was asleep or locked. Keep this before `guardQuit`: on
+  // Linux, Electron does not activate a `shutdown` listener that is the first one of `powerMonitor`.
+  powerMonitor.on('resume', wake.trigger)
+  powerMonitor.on('unlock-screen', wake.trigger)
   const updates = new UpdateChecker(folder, log)
   const contextName = (context: ContextId): string => engine.kubeconfig.find(context)?.label ?? context
   const quitGuard = guardQuit(
@@ -135,9 +139,6 @@ function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows
     run: command => windows.send({ type: 'command', command }),
     newWindow: () => windows.openNew(),
   })
-  // Connections may have been lost while the machine was asleep or locked.
-  powerMonitor.on('resume', wake.trigger)
-  powerMonitor.on('unlock-screen', wake.trigger)
   syncNativeTheme(settings)
   closeBeforeQuit(() => {
     wake.cancel()

@@ -22,9 +22,8 @@ export function addressOfLink(link: string): string | null {
   const query = match[2] ?? ''
   if (path === '') return query === '' ? '#/' : null
   if (/^(?:settings|diagnostics)(?:\/[\w-]+)?$/.test(path)) return query === '' ? `#/${path}` : null
-  const [prefix, context, ...rest] = path.split('/')
-  if (prefix !== 'c' || context === undefined) return null
-  if (![context, ...rest].every(isValidSegment)) return null
+  if (path !== 'drift' && !path.startsWith('c/')) return null
+  if (!path.split('/').every(isValidSegment)) return null
   if (!queryPattern.test(query) || !isSafelyEncoded(query)) return null
   return `#/${path}${query === '' ? '' : `?${query}`}`
 }

@@ -1,7 +1,7 @@
 import { copyText } from '#renderer/components/ui/index.ts'
 import { isDesktop } from '#renderer/platform/bridge/index.ts'
 import { currentContexts } from '#renderer/platform/live/index.ts'
-import { type Address, formatAddress, parseAddress } from '#renderer/routing/index.ts'
+import { type Address, formatAddress, mapContexts, parseAddress } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 
 /** Copies a link to a view: `gatehouse://…` in the desktop app, the page's URL in a browser. */
@@ -16,14 +16,16 @@ export function copyLink(hash: string): void {
 
 /** The deep link to a view. It uses the context's name if that is unique, so that it works on other machines. */
 export function toDeepLink(address: Address, contexts: readonly ContextEntry[]): string {
-  const path = formatAddress(toPortableAddress(address, contexts)).replace(/^#\/?/, '')
+  const path = formatAddress(mapContexts(address, context => toPortableName(context, contexts))).replace(
+    /^#\/?/,
+    '',
+  )
   return `gatehouse://${path}`
 }
 
-function toPortableAddress(address: Address, contexts: readonly ContextEntry[]): Address {
-  if (!('context' in address)) return address
-  const name = contexts.find(({ id }) => id === address.context)?.name
-  if (name === undefined) return address
+function toPortableName(context: string, contexts: readonly ContextEntry[]): string {
+  const name = contexts.find(({ id }) => id === context)?.name
+  if (name === undefined) return context
   const isUnique = contexts.filter(entry => entry.name === name || entry.id === name).length === 1
-  return isUnique ? { ...address, context: name } : address
+  return isUnique ? name : context
 }

@@ -218,6 +218,9 @@ async function testExternalLinks(start: StartDesktop): Promise<void> {
     // The backoff grows with each retry, so the next connection is caused by the resume event.
     const initialConnections = apiServer.connections()
     await expect.poll(() => apiServer.connections()).toBeGreaterThan(initialConnections)
+    // On Linux, Electron ignores a `shutdown` listener that was added first.
+    const events = await desktop.evaluate(({ powerMonitor }) => powerMonitor.eventNames().map(String), null)
+    expect(events.filter(name => ['resume', 'shutdown'].includes(name))).toEqual(['resume', 'shutdown'])
     const connectionsBeforeResume = apiServer.connections()
     await desktop.evaluate(({ powerMonitor }) => {
       for (let index = 0; index < 20; index++) powerMonitor.emit('resume')
