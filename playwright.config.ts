@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test'
 import { launchOptions } from './build/chromium.ts'
+import { workerCount } from './build/workers.ts'
 import { isSoak } from './test/support/soak.ts'
 
 // Skip Playwright's per-call source map lookup: TypeScript run natively by Node has no source maps.
@@ -19,14 +20,14 @@ export default defineConfig({
   // A shared machine can be four times slower under load. Only a failing test waits this long.
   timeout: 300_000,
   expect: { timeout: 60_000 },
-  workers: 2,
+  workers: workerCount('browser'),
   // Retry once in CI (docs/decisions/0010-test-retries.md). The report lists the retried tests.
   retries: process.env.CI ? 1 : 0,
   // Stop early: a bug in shared code would make every test wait for its full timeout.
   maxFailures: 5,
   ...(isSoak ? {} : { grepInvert: /@soak/ }),
   forbidOnly: true,
-  reporter: [['list'], ['./build/durations.ts'], ['json', { outputFile: 'test-results/playwright.json' }]],
+  reporter: [['dot'], ['./build/durations.ts'], ['json', { outputFile: 'test-results/playwright.json' }]],
   projects: [
     { name: 'journeys', testMatch: journeySpecs },
     { name: 'sample', testMatch: '{components,sample,electron}/**/*.spec.ts', testIgnore: journeySpecs },

@@ -1,13 +1,13 @@
 import { globSync, readFileSync } from 'node:fs'
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { workerCount } from './build/workers.ts'
 
 const liveTests = (...names: readonly string[]): readonly string[] => names.map(name => `live/${name}`)
 
 /** The slowest files, in the order in which they start. */
 const slowestFiles = [
   ...['watch/watches', 'watch/webPage', 'server/consequences', 'engine.findings', 'object/objects', 'compat'],
-  // These mostly wait, so they can run in parallel with the browser tests.
   ...liveTests('diagnosis/diagnosis'),
   ...liveTests(
     'connectionLifecycle',
@@ -38,7 +38,9 @@ const slowestFiles = [
 class SlowestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {
-      const index = slowestFiles.findIndex(name => moduleId.endsWith(`/${name}.test.ts`))
+      const index = slowestFiles.findIndex(name =>
+        moduleId.replace('.process.', '.').endsWith(`/${name}.test.ts`),
+      )
       return index === -1 ? slowestFiles.length : index
     }
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
@@ -50,39 +52,48 @@ const expect = { poll: { timeout: 30_000 } }
 
 const unitGlob = '{main,renderer,shared,preload,build,test/compat,test/oracles}/**/*.test.{ts,tsx}'
 
-/** Unit test files share their process and modules, except those that replace a module or a global. */
-const mockingFiles = globSync(unitGlob, { cwd: import.meta.dirname })
-  .map(file => file.replaceAll('\\', '/'))
-  .filter(file =>
-    /\bvi\s*\.(mock|stub|spyOn|useFakeTimers)/.test(readFileSync(new URL(file, import.meta.url), 'utf8')),
-  )
+const testFiles = globSync(unitGlob, { cwd: import.meta.dirname }).map(file => file.replaceAll('\\', '/'))
+const setupFiles = ['test/support/bundledWorkers.ts']
 
-const unitOptions = {
-  expect,
-  setupFiles: ['test/support/bundledWorkers.ts'],
-  // Tests that start workers or the CLI take many times longer on a busy machine.
-  testTimeout: 60_000,
-  hookTimeout: 60_000,
-  // Many tests wait for sockets and timers, so it takes four workers to keep two cores busy.
-  maxWorkers: 4,
+function usesMocks(file: string): boolean {
+  return /\bvi\s*\.(mock|stub|spyOn|useFakeTimers)/.test(readFileSync(new URL(file, import.meta.url), 'utf8'))
+}
+
+/** Test files share their process and modules, except those that replace a module or a global. */
+function defineSuite(name: 'unit' | 'process', groupOrder: number): TestProjectConfiguration[] {
+  const files = testFiles.filter(file => file.includes('.process.test.') === (name === 'process'))
+  const isolated = files.filter(usesMocks)
+  const options = {
+    expect,
+    setupFiles,
+    // Tests that start workers or the CLI take many times longer on a busy machine.
+    testTimeout: 60_000,
+    hookTimeout: 60_000,
+    maxWorkers: workerCount(name),
+    sequence: { groupOrder },
+  }
+  return [
+    { test: { ...options, name, include: files.filter(file => !isolated.includes(file)), isolate: false } },
+    { test: { ...options, name: `${name}-isolated`, include: isolated } },
+  ]
 }
 
 export default defineConfig({
   test: {
     projects: [
-      { test: { ...unitOptions, name: 'unit', include: [unitGlob], exclude: mockingFiles, isolate: false } },
-      { test: { ...unitOptions, name: 'unit-isolated', include: mockingFiles } },
+      ...defineSuite('unit', 1),
+      ...defineSuite('process', 2),
       {
         test: {
           name: 'live',
           expect,
           include: ['test/{live,cluster}/**/*.test.ts'],
-          setupFiles: unitOptions.setupFiles,
+          setupFiles,
           isolate: false,
           testTimeout: 300_000,
           hookTimeout: 300_000,
-          // Run four control planes at a time, since they are mostly idle.
-          maxWorkers: 4,
+          maxWorkers: workerCount('live'),
+          sequence: { groupOrder: 3 },
         },
       },
     ],

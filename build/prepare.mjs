@@ -15,6 +15,7 @@ import {
 } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { verifyNodeBinary } from './hashes.mjs'
 import { missingPackages } from './installed.mjs'
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..')
@@ -43,7 +44,7 @@ function ensureNode() {
   if (major > minNodeVersion[0] || (major === minNodeVersion[0] && minor >= minNodeVersion[1]))
     return currentRuntime
   const platform = `${process.platform}-${process.arch}`
-  const packageSpec = nodePackages[platform]
+  const packageSpec = nodePackages[platform]?.spec
   if (packageSpec === undefined)
     fail(
       `Cannot download Node for ${platform}. Install Node ${minNodeVersion.join('.')} or newer and try again.`,
@@ -51,6 +52,8 @@ function ensureNode() {
   const name = packageSpec.slice(0, packageSpec.lastIndexOf('@'))
   const arch = name.slice(name.lastIndexOf('-') + 1)
   const folder = join(root, '.node')
+  const bin = join(folder, 'node_modules', name, 'bin')
+  const node = join(bin, process.platform === 'win32' ? 'node.exe' : 'node')
   const stampFile = join(folder, 'installed')
   installUnless(
     () => existsSync(stampFile) && readFileSync(stampFile, 'utf8') === packageSpec,
@@ -61,12 +64,19 @@ function ensureNode() {
       writeFileSync(join(folder, 'package.json'), '{"private":true}')
       // Windows on Arm emulates the x64 build, which npm installs only with --force.
       const force = arch === process.arch ? [] : ['--force']
-      npm(currentRuntime, ['install', '--prefix', '.node', '--no-save', ...force, packageSpec])
+      npm(currentRuntime, [
+        'install',
+        '--prefix',
+        '.node',
+        '--no-save',
+        '--ignore-scripts',
+        ...force,
+        packageSpec,
+      ])
+      verifyNodeBinary(node, nodePackages[platform])
       writeFileSync(stampFile, packageSpec)
     },
   )
-  const bin = join(folder, 'node_modules', name, 'bin')
-  const node = join(bin, process.platform === 'win32' ? 'node.exe' : 'node')
   return { node, env: { ...process.env, PATH: `${bin}${delimiter}${process.env.PATH ?? ''}` }, arch }
 }
 

@@ -29,7 +29,7 @@ const maxRetriedFiles = 4
 
 /** Runs one Vitest project. In CI, failed live files run once more (docs/decisions/0010-test-retries.md). */
 export async function runVitestProject(
-  project: 'unit' | 'live',
+  project: 'unit' | 'process' | 'live',
   filters: readonly string[],
 ): Promise<Totals> {
   const firstRun = await runVitest(project, filters)
@@ -48,8 +48,10 @@ async function runVitest(
 ): Promise<{ readonly files: readonly VitestFile[]; readonly hasCrashed: boolean }> {
   const report = join(resultsDir, `vitest-${project}.json`)
   await rm(report, { force: true })
+  // Live tests and the soak print figures. Other runs print only their failures, unless files are named.
+  const isQuiet = project !== 'live' && filters.length === 0 && process.env.GATEHOUSE_SOAK !== '1'
   const reporters = [
-    '--reporter=default',
+    isQuiet ? '--reporter=minimal' : '--reporter=default',
     '--reporter=./build/durations.ts',
     '--reporter=json',
     `--outputFile.json=${report}`,

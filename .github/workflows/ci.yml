@@ -34,6 +34,8 @@ jobs:
           npm run build
           npx playwright install --with-deps chromium
       - run: npm test
+      - run: npm run test:process
+        if: ${{ !cancelled() && steps.install.outcome == 'success' }}
       # Electron is not downloaded yet, so this step uses the mock.
       - name: Other browser tests
         if: ${{ !cancelled() && steps.install.outcome == 'success' && runner.os == 'Linux' }}
@@ -48,24 +50,7 @@ jobs:
         id: electron
         if: ${{ !cancelled() && steps.install.outcome == 'success' }}
         shell: bash
-        run: |
-          node node_modules/electron/install.js
-          ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum --server-args="-screen 0 1920x1080x24"' || '' }} npm run test:e2e -- electron/real.spec
-      - name: Check that no Electron test was skipped
-        if: ${{ !cancelled() && steps.electron.outcome == 'success' }}
-        shell: bash
-        run: |
-          node -e '
-            const { readFileSync } = require("node:fs")
-            const report = JSON.parse(readFileSync("test-results/playwright.json", "utf8"))
-            const specs = suite => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specs)]
-            const named = suite =>
-              suite.title === "on the real Electron" ? specs(suite) : (suite.suites ?? []).flatMap(named)
-            const real = report.suites.flatMap(named)
-            const ran = real.filter(spec => spec.tests.some(test => test.status === "expected"))
-            console.log(ran.length, "of", real.length, "tests of the real Electron ran")
-            process.exit(ran.length > 0 && ran.length === real.length ? 0 : 1)
-          '
+        run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum --server-args="-screen 0 1920x1080x24"' || '' }} npm run test:electron
       - uses: actions/upload-artifact@v4
         if: ${{ failure() && steps.electron.outcome == 'failure' }}
         with:
@@ -114,12 +99,4 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      # Fails on any type of finding that docs/security.md does not explain.
-      - name: Findings are those that docs/security.md answers
-        run: |
-          for folder in main preload renderer shared; do
-            npx --yes @doyensec/electronegativity@1.10.3 -i "$folder" -e "$(node -p 'require("./package.json").devDependencies.electron')" -r -o "$folder.csv"
-            tail -n +2 "$folder.csv" | cut -d, -f1 | sort -u | while read -r kind; do
-              grep -q "$kind" docs/security.md || { echo "$folder: $kind is not answered"; exit 1; }
-            done
-          done
+      - run: npm run scan

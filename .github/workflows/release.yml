@@ -26,7 +26,7 @@ jobs:
       - name: The tag names the version
         if: github.ref_type == 'tag'
         shell: bash
-        run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
+        run: node build/run.mjs release check-tag "$GITHUB_REF_NAME"
       - name: rpmbuild
         if: runner.os == 'Linux'
         run: sudo apt-get update -qq && sudo apt-get install -y -qq rpm
@@ -57,13 +57,7 @@ jobs:
       - name: Smoke test
         run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} node test/electron/smoke.ts
       - name: Sums
-        shell: bash
-        working-directory: release
-        run: |
-          shopt -s nullglob
-          sum=(sha256sum)
-          command -v sha256sum > /dev/null || sum=(shasum -a 256)
-          "${sum[@]}" gatehouse-*.{dmg,zip,exe,AppImage,deb,rpm} > "SHA256SUMS-$RUNNER_OS.txt"
+        run: node build/run.mjs release sums release/SHA256SUMS-${{ runner.os }}.txt
       - uses: actions/upload-artifact@v4
         with:
           name: installers-${{ runner.os }}

@@ -6,6 +6,7 @@ import { root } from '../root.ts'
 
 export interface RendererServer {
   readonly origin: string
+  reloadPage(): void
   close(): Promise<void>
 }
 
@@ -39,5 +40,9 @@ export async function startRendererServer(cacheDir: string, enginePort: number):
   })
   await server.listen()
   const address = server.httpServer?.address() as AddressInfo
-  return { origin: `http://${host}:${address.port}`, close: () => server.close() }
+  return {
+    origin: `http://${host}:${address.port}`,
+    reloadPage: () => server.ws.send({ type: 'full-reload' }),
+    close: () => server.close(),
+  }
 }

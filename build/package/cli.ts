@@ -3,8 +3,8 @@
 import { cp, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { cliArguments } from '#main/hosts/electron/installedCli.ts'
-import { fetchNode } from '../nodeBinary.ts'
-import nodePackages from '../nodePackages.json' with { type: 'json' }
+import { verifyNodeBinary } from '../hashes.mjs'
+import { fetchNode, getNodePackage } from '../nodeBinary.ts'
 import { root } from '../root.ts'
 import { stage } from './stage.ts'
 
@@ -22,16 +22,17 @@ exec "$cli/../../gatehouse" "$@"
 
 /** Adds the bundles, Node and a launcher to `resources/cli`. */
 export async function addCli(resources: string, platform: string, arch: string): Promise<void> {
-  const spec = (nodePackages as Record<string, string>)[`${platform}-${arch}`]
+  const nodePackage = getNodePackage(platform, arch)
+  const { spec } = nodePackage
   const launcher = launchers[platform]
-  if (spec === undefined || launcher === undefined)
-    throw new Error(`No Node binary for ${platform}-${arch}. Add one to build/nodePackages.json.`)
+  if (launcher === undefined) throw new Error(`No CLI launcher for ${platform}.`)
   const folder = join(resources, 'cli')
   await stage(folder)
   const [node, command] = platform === 'win32' ? ['node.exe', 'gatehouse.cmd'] : ['node', 'gatehouse']
   await cp(join(fetchNode(spec), 'bin', node), join(folder, node))
+  verifyNodeBinary(join(folder, node), nodePackage)
   // The Windows package has no license file.
-  const licenseDir = fetchNode(platform === 'win32' ? nodePackages['linux-x64'] : spec)
+  const licenseDir = fetchNode(platform === 'win32' ? getNodePackage('linux', 'x64').spec : spec)
   await cp(join(licenseDir, 'LICENSE'), join(folder, 'LICENSE.node.txt'))
   await mkdir(join(folder, 'bin'))
   await writeFile(join(folder, 'bin', command), launcher, { mode: 0o755 })

@@ -20,14 +20,10 @@ async function runTests(filters: readonly string[]): Promise<Totals> {
   await bundleIfStale()
   if (filters.length > 0) return runVitestProject('live', filters)
   const goTotals = await runGoTests()
-  // Six control planes run at once. With one thread each, they use about 15% less CPU time.
-  if (process.env.GATEHOUSE_SOAK !== '1') process.env.GOMAXPROCS ??= '1'
-  // The first live tests mostly wait for timeouts, which leaves the CPU to the browser tests.
-  const totals = await Promise.all([
-    runVitestProject('live', []),
-    runPlaywright(['realistic', 'platform', 'cluster'], []),
-  ])
-  return totals.reduce(addTotals, goTotals)
+  // One after the other, because each suite has enough workers to keep every core busy.
+  const live = await runVitestProject('live', [])
+  const browser = await runPlaywright(['realistic', 'platform', 'cluster'], [])
+  return [live, browser].reduce(addTotals, goTotals)
 }
 
 await reportTotals('cluster', await runTests(process.argv.slice(2)))

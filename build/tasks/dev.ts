@@ -31,7 +31,6 @@ while (!isStopping) {
   currentRun = new AbortController()
   const { signal } = currentRun
   const code = await launch({
-    // The open page connects to the new engine by itself.
     args: isInBrowser ? [...args, '--no-open'] : args,
     root: folder,
     platform: process.platform,
@@ -48,6 +47,9 @@ while (!isStopping) {
     console.error(`The engine exited with code ${code}. Save a file to start it again.`)
     await once(signal, 'abort')
   }
-  if (!isStopping) console.error('Restarting the engine …')
+  if (isStopping) break
+  console.error('Restarting the engine …')
+  // A page opens its context when it loads, and the new engine has none open.
+  renderer.reloadPage()
 }
 await Promise.all([renderer.close(), stopWatching()])

@@ -18,7 +18,7 @@ if (build.code !== 0) {
 if (process.argv.includes('--tests')) {
   const options = { env: { GATEHOUSE_SOAK: '1' } }
   let code = 0
-  for (const task of ['unit', 'e2e', 'cluster'])
+  for (const task of ['unit', 'process', 'e2e', 'cluster'])
     code = Math.max(code, (await run(process.execPath, ['build/run.mjs', task], options)).code)
   process.exit(code)
 }

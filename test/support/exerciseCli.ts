@@ -4,8 +4,7 @@ import { once } from 'node:events'
 import { mkdtemp, writeFile } from 'node:fs/promises'
 import { delimiter, join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { fetchNode } from '../../build/nodeBinary.ts'
-import nodePackages from '../../build/nodePackages.json' with { type: 'json' }
+import { fetchNode, getNodePackage } from '../../build/nodeBinary.ts'
 import packageFile from '../../package.json' with { type: 'json' }
 import { runCommand } from '../cluster/harness/command.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
@@ -13,7 +12,7 @@ import { isolatedEnv } from './cli.ts'
 
 /** A PATH on which `node` is the given version. */
 export function pathWithNode(version: string): string {
-  const spec = (nodePackages as Record<string, string>)[`${process.platform}-${process.arch}`] ?? ''
+  const { spec } = getNodePackage(process.platform, process.arch)
   return [join(fetchNode(spec.replace(/@.*/, `@${version}`)), 'bin'), process.env.PATH].join(delimiter)
 }
 

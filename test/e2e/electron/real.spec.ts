@@ -6,7 +6,8 @@ import { openPods } from '../navigation.ts'
 import { defineDesktopTests, quitCleanly } from './desktopTests.ts'
 
 test.describe('real Electron', () => {
-  test.skip(electronBinary() === null, 'the Electron binary has not been downloaded')
+  const isRequired = process.env.GATEHOUSE_REQUIRE_ELECTRON === '1'
+  test.skip(!isRequired && electronBinary() === null, 'the Electron binary has not been downloaded')
   defineDesktopTests(startOnElectron)
 
   test('keeps running when a worker runs out of memory at the maximum heap size', async () => {

@@ -49,6 +49,7 @@ test('npm run dev applies saved files to the open page', async ({ page }) => {
     await dev.edit('renderer/shell/StorageBanner.tsx', 'return null', 'return <p>Saved component</p>')
     await expect(page.getByText('Saved component')).toBeVisible()
     expect(dev.output()).not.toContain('Restarting')
+    expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt)
   })
 
   const file = 'main/platform/files/damagedData.ts'
@@ -63,7 +64,6 @@ test('npm run dev applies saved files to the open page', async ({ page }) => {
     await expect(page.getByText('Saved engine')).toBeVisible()
     await expect(page.getByRole('heading', { name: 'Problems' }).first()).toBeVisible()
   })
-  expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt)
 })
 
 test('the environment cannot turn on development mode in a production bundle', async () => {

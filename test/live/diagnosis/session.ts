@@ -42,8 +42,10 @@ function watch<Value>(name: string, open: (notify: () => void) => StreamSource<n
   }
   const state = open(notify)
   const read = (): Value => {
-    if (value === undefined || loadingPattern.test(JSON.stringify(value)))
-      throw new Error(`${name} is still loading: ${JSON.stringify(value)?.slice(0, 2000)}`)
+    if (value === undefined) throw new Error(`${name} has no value yet`)
+    const json = JSON.stringify(value)
+    const index = json.search(loadingPattern)
+    if (index >= 0) throw new Error(`${name} is still loading: ${json.slice(index, index + 2000)}`)
     return value
   }
   notify()

@@ -78,7 +78,12 @@ export async function startPlatform(options: ClusterOptions = {}): Promise<Platf
   }
   try {
     const objects = existsSync(platformArchive) ? upstreamObjects(folder, backends.tls) : upstreamSubstitutes
-    cluster = await startCluster({ ...options, apiServerFlags: backends.apiServerFlags })
+    // With the default of 2 seconds, a busy machine adds a real etcd problem to the faults that a test injects.
+    const etcdTimeouts = ['--etcd-healthcheck-timeout=60s', '--etcd-readycheck-timeout=60s']
+    cluster = await startCluster({
+      ...options,
+      apiServerFlags: [...backends.apiServerFlags, ...etcdTimeouts],
+    })
     const platform = { cluster, api: new Api(cluster), backends, stop }
     await install(platform, [...commonObjects, ...objects])
     return platform
