@@ -12,14 +12,14 @@ const cwd = join(import.meta.dirname, '../../test/cases/robustness')
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
 it.each([
-  ['trace -f pod.yaml --snapshot policy-miscased.yaml --snapshot widgets.yaml --assume-complete', 3],
-  ['check-upgrade -f crds-miscased.yaml --snapshot widgets.yaml --assume-complete', 2],
-  ['audit -f policy.yaml -f policy-miscased.yaml --snapshot pod.yaml --assume-complete', 2],
-  ['trace -f policy-miscased.yaml --snapshot pod.yaml --assume-complete', 2],
-  ['health -f policy-miscased.yaml', 2],
-])('reports the miscased kind in %s', async (command, code) => {
+  'trace -f pod.yaml --snapshot policy-miscased.yaml --assume-complete',
+  'check-upgrade -f crds-miscased.yaml --snapshot widgets.yaml --assume-complete',
+  'audit -f policy.yaml -f policy-miscased.yaml --snapshot pod.yaml --assume-complete',
+  'trace -f policy-miscased.yaml --snapshot pod.yaml --assume-complete',
+  'health -f policy-miscased.yaml',
+])('reports the miscased kind in %s', async command => {
   expect(await runCli(command.split(' '), { home, cwd })).toMatchObject({
-    code,
+    code: 2,
     stderr: expect.stringContaining('Kinds are case-sensitive'),
   })
 })
@@ -46,7 +46,7 @@ it('reports a kind whose case differs from its CRD or ConstraintTemplate', async
     { home, cwd },
   )
   expect(stderr).toMatch(/Change gadget to Gadget.*Change OWNER to Owner/s)
-  expect(code).toBe(3)
+  expect(code).toBe(2)
 })
 
 it.each(['utf-8', 'utf-16le', 'utf-16be'] as const)('why reads an error in %s', async charset => {

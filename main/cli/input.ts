@@ -6,6 +6,7 @@ import { formatFileError } from '#main/features/writes/text/filePlan.ts'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
 import { formatLocalCommand, quoteArgument, shellOf } from '#shared/commands/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
+import { findKindCaseError } from '#shared/kinds/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { type LocatedObject, readObjects } from '#shared/manifest/objects.ts'
 import { findPathPosition } from '#shared/manifest/pathRange.ts'
@@ -126,6 +127,10 @@ export async function readInputObjects(options: InputOptions): Promise<readonly 
     if (nodeCount > manifestLimits.nodes) throw new UsageError(new LimitError('nodes').message)
     return parsed.objects.map(object => ({ ...object, source }))
   })
+  for (const input of objects) {
+    const error = findKindCaseError(input.object)
+    if (error !== undefined) throw inputError(input, error, 'kind')
+  }
   if (objects.length === 0)
     throw new UsageError(files.length === 1 ? `${files[0]?.file}: ${noObjectsMessage}` : noObjectsMessage)
   return objects

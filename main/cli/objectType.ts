@@ -1,4 +1,3 @@
-import { findKindCaseError } from '#shared/kinds/index.ts'
 import { apiVersionOf, kindError, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
 import { nearestName } from '#shared/text/index.ts'
 
@@ -21,7 +20,7 @@ export function validateObjectType(
   const kinds = builtInResources.filter(item => item.group === group).map(item => item.kind)
   if (kinds.includes(kind)) return null
   const correctedKind = kinds.find(item => item.toLowerCase() === kind.toLowerCase())
-  const error = kindError(kind, correctedKind) ?? findKindCaseError({ apiVersion, kind })
+  const error = kindError(kind, correctedKind)
   if (error !== undefined) return { field: 'kind', message: error }
   // The group of a CRD always has a dot. `extensions` is a former built-in group.
   if (group.includes('.') || group === 'extensions') return null

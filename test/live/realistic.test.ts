@@ -8,6 +8,7 @@ describe.skipIf(!hasHelm)('realistic cluster', () => {
   describeOnOneCluster({
     health: () => import('./health.suite.ts'),
     problems: () => import('./problems.suite.ts'),
+    suggestions: () => import('./suggestions.suite.ts'),
     helm: () => import('./helm.suite.ts'),
     // Tests the `why` command. It runs last because it leaves some APIs unavailable.
     why: () => import('./why.suite.ts'),

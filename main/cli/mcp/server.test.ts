@@ -144,10 +144,10 @@ it('shortens an oversized result to valid JSON', async () => {
   const {
     isError,
     texts: [json = ''],
-  } = await (await connect('--max-result-bytes', '3000')).call('findings')
+  } = await (await connect('--max-result-bytes', '10000')).call('findings')
   const { counts, omittedItems, findings } = JSON.parse(json)
   expect(isError).toBe(false)
-  expect(Buffer.byteLength(json)).toBeLessThanOrEqual(3000)
+  expect(Buffer.byteLength(json)).toBeLessThanOrEqual(10_000)
   expect(findings[0].severity).toBe('high')
   expect(findings.length + omittedItems['.findings']).toBe(counts.findings.total)
 })

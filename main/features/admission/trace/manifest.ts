@@ -1,4 +1,5 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
+import { findKindCaseError } from '#shared/kinds/index.ts'
 import type { Fields } from '#shared/kube/index.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
 
@@ -24,6 +25,10 @@ export type ManifestResult =
 /** Parses a manifest into its objects, or an error with its position. */
 export function readManifest(text: string): ManifestResult {
   const result = readObjects(text)
+  for (const { object, line } of result.ok ? result.objects : []) {
+    const error = findKindCaseError(object)
+    if (error !== undefined) return invalidManifest(error, line)
+  }
   if (result.ok)
     return { type: 'objects', objects: result.objects.map(({ object, line }) => ({ object, line })) }
   const { message, line, column } = result
