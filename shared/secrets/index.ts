@@ -4,4 +4,10 @@
  */
 export { formatFingerprintMask, hasFingerprint, hiddenValueText, withoutFingerprints } from './masks.ts'
 export { maskMessages, maskQuotedSecrets } from './quotedData.ts'
-export { containsSecretData, isSecretResource, replaceSecretData, type SecretField } from './secretData.ts'
+export {
+  containsSecretData,
+  hideSecretData,
+  isSecretResource,
+  replaceSecretData,
+  type SecretField,
+} from './secretData.ts'

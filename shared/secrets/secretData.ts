@@ -7,6 +7,7 @@ import {
   textAt,
   tryParseJson,
 } from '#shared/kube/index.ts'
+import { hiddenValueText } from './masks.ts'
 
 export interface SecretField {
   /** `copy` is an annotation that repeats the whole object. */
@@ -80,6 +81,11 @@ export function replaceSecretData<Value>(
     return items.every((item, index) => item === value[index]) ? value : items
   }
   return visit(root, options.isSecret ? 'secret' : 'other') as Value
+}
+
+/** For text that is only read. Where objects are compared, use fingerprints instead. */
+export function hideSecretData<Value>(value: Value): Value {
+  return replaceSecretData(value, () => hiddenValueText)
 }
 
 export function containsSecretData(value: unknown): boolean {

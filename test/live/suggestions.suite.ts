@@ -1,15 +1,17 @@
 /** Runs suggested commands in a real shell, and reads the errors of real failed Helm upgrades. */
+
 import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { formatClusterCommand } from '#shared/commands/index.ts'
 import { isolatedEnv, runCli } from '../support/cli.ts'
 import { runHelm } from '../support/realistic/index.ts'
-import { findLeaks, mark } from '../support/secretLeaks/planted.ts'
+import { findLeaks, mark, quoteInError } from '../support/secretLeaks/planted.ts'
 import { boundPolicy, createRule, toManifest } from '../support/upgradeObjects.ts'
+import { startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const cases = join(import.meta.dirname, '../cases/robustness')
@@ -128,4 +130,30 @@ it('hides the live password that a failed upgrade quotes', async () => {
   expect(output).toContain('cannot unmarshal number')
   expect(output).toContain('it must stay')
   expect(findLeaks(output)).toEqual([])
+})
+
+it('masks an Event that quotes a Secret in a YAML response of the API explorer', async () => {
+  const cluster = sharedCluster()
+  const metadata = { name: 'quoting', namespace }
+  const event = {
+    apiVersion: 'v1',
+    kind: 'Event',
+    metadata,
+    involvedObject: metadata,
+    message: quoteInError('event'),
+  }
+  await cluster.apply(toManifest(event))
+  const app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  onTestFinished(() => app.stop())
+  const { body } = await app.client.call('explorer.call', {
+    context: (await app.openContext()).id,
+    operation: 'GET /api/v1/namespaces/{namespace}/events',
+    values: [['namespace', namespace]],
+    accept: 'application/yaml',
+    contentType: '',
+    body: '',
+    reveal: false,
+  })
+  expect(body).toMatch(/^ +message: .*bad port/ms)
+  expect(findLeaks(body)).toEqual([])
 })

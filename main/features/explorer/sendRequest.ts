@@ -1,9 +1,11 @@
 import { readUpTo } from '#main/cluster/api/index.ts'
 import { type ApiResponse, buildDryRunDeleteBody, type ClusterSession } from '#main/cluster/session/index.ts'
 import { maskSecrets } from '#main/platform/secrets/index.ts'
+import { printYaml } from '#shared/diff/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiCallResponse } from '#shared/ipc/index.ts'
 import { fieldsOf, tryParseJsonExact } from '#shared/kube/index.ts'
+import { readValues } from '#shared/manifest/objects.ts'
 import { isSecretResource } from '#shared/secrets/index.ts'
 import { formatHex } from '#shared/text/index.ts'
 import { isBinaryMediaType } from './operations.ts'
@@ -113,7 +115,20 @@ function formatBody(
     }
   }
   if (hideSecrets) return { contentType, body: '', format: 'text', isMasked: true }
+  if (!reveal && /yaml/.test(contentType))
+    return { contentType, format: 'text', ...maskYaml(bytes.toString('utf8')) }
   return isBinary
     ? { contentType, body: formatHex(bytes.subarray(0, maxHexBytes)), format: 'binary', isMasked: false }
     : { contentType, body: bytes.toString('utf8'), format: 'text', isMasked: false }
+}
+
+/** Parsing YAML is slow, so only text that mentions both a Secret and data is parsed. */
+function maskYaml(text: string): Pick<DisplayBody, 'body' | 'isMasked'> {
+  if (!/\bSecret\b/.test(text) || !/\b(stringData|data)\b/.test(text)) return { body: text, isMasked: false }
+  const parsed = readValues(text)
+  if (!parsed.ok) return { body: '', isMasked: true }
+  const [value] = parsed.values
+  const masked = maskSecrets(value)
+  const isMasked = JSON.stringify(masked) !== JSON.stringify(value)
+  return { body: isMasked ? printYaml(masked) : text, isMasked }
 }

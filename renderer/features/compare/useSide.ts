@@ -5,6 +5,7 @@ import type { ObjectState } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { expandLists } from '#shared/manifest/lists.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
+import { containsSecretData } from '#shared/secrets/index.ts'
 
 /** The state of one side of a comparison, with its setters. */
 export interface ComparisonSide {
@@ -87,14 +88,14 @@ export function getWatchError({ value, error }: StreamState<ObjectState>): strin
   return error?.message ?? (value?.status.phase === 'deleted' ? 'The object was deleted.' : '')
 }
 
-/** Parses the text and returns the selected object, masked if it is a Secret. */
+/** Parses the text and returns the selected object, with its Secret data masked like that of a live object. */
 function useParsedText(text: string, selectedId: string) {
   const { objects, problem } = useMemo(() => parseObjects(text), [text])
   const object = objects[Number(selectedId)] ?? objects[0] ?? null
-  const isSecret = object?.kind === 'Secret' && object.apiVersion === 'v1'
-  const masked = useCall('compare.maskSecret', isSecret ? { secret: object } : null)
+  const hasSecretData = useMemo(() => containsSecretData(object), [object])
+  const masked = useCall('compare.maskSecret', object && hasSecretData ? { secret: object } : null)
   return {
-    object: isSecret ? masked.value : object,
+    object: hasSecretData ? masked.value : object,
     label: object === null ? '' : `${titleOf(object)} (YAML)`,
     problem: masked.error?.message ?? problem,
     choices: objects.map((item, index) => ({ id: index === 0 ? '' : String(index), label: titleOf(item) })),

@@ -14,6 +14,7 @@ import {
 } from '#shared/diff/index.ts'
 import type { AttributedChange, PlanStep } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
+import { containsSecretData } from '#shared/secrets/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { excerpt, formatChangeAuthor, formatErrorWithCauses } from './format.ts'
 import { PatchMenu } from './PatchMenu.tsx'
@@ -193,8 +194,8 @@ const getFileName = ({ kind, ref }: PlanStep): string => `${kind.toLowerCase()}-
 
 /** Omits server-set fields, which would cause the patch to be rejected. */
 function getPatchVersions({ live, result, kind }: PlanStep) {
-  // A Secret's patch would overwrite the real values with masked ones.
-  return live === null || result === null || kind === 'Secret'
+  // The patch would overwrite real Secret values with masked ones.
+  return live === null || result === null || kind === 'Secret' || containsSecretData(result)
     ? null
     : () => [live, result].map(withoutServerFields)
 }

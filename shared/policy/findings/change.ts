@@ -10,6 +10,7 @@ import {
   parseApiVersion,
   parsePointer,
 } from '#shared/kube/index.ts'
+import { hideSecretData } from '#shared/secrets/index.ts'
 
 /** Unchanged strings longer than this are truncated. */
 const maxUnchangedLength = 240
@@ -31,8 +32,8 @@ export function createFixDiff(
   )
   return {
     object: target,
-    before: printYaml(toExcerpt(before, paths)),
-    after: printYaml(toExcerpt(after, paths)),
+    before: printYaml(toExcerpt(hideSecretData(before), paths)),
+    after: printYaml(toExcerpt(hideSecretData(after), paths)),
     operations,
   }
 }

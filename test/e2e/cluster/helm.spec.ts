@@ -1,4 +1,4 @@
-import { sidebar } from '../navigation.ts'
+import { goTo, sidebar } from '../navigation.ts'
 import { expect, expectAccessible, realisticFixture, test } from '../realistic.ts'
 
 const { before, after } = realisticFixture.lastUpgrade
@@ -27,3 +27,14 @@ for (const user of ['admin', 'team'] as const)
     await expectAccessible(page)
     await expect(sidebar(page).getByRole('button', { name: 'Tools' })).toBeInViewport({ ratio: 1 })
   })
+
+test('copies a kubectl command that names its context and kubeconfig', async ({ page, openOverview }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openOverview('admin')
+  await goTo(page, 'o/core/v1/namespaces/_/default')
+  await page.getByRole('button', { name: 'Copy', exact: true }).click()
+  await page.getByRole('menuitem', { name: 'kubectl command' }).click()
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toMatch(/^kubectl --context \S+ --kubeconfig \S+ get namespaces default -o yaml$/)
+})

@@ -69,6 +69,7 @@ export const exemptOutputs: Readonly<Record<string, readonly (keyof Contract)[]>
     'settings.get',
     'settings.problem',
     'settings.stored',
+    'settings.storageWarnings',
     'settings.licenses',
     'signIns.running',
     'snapshots.list',

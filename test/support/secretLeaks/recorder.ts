@@ -8,6 +8,8 @@ import { mapValues } from '#shared/kube/index.ts'
 type Name = keyof Engine['handlers']
 type Handler = (params: unknown, signalOrNotify: unknown) => unknown
 
+/** Shorter than the test's timeout, so that a failure names the stream. */
+const readTimeoutMs = 90_000
 const { signal } = new AbortController()
 
 /** Records every result and stream value of an engine, including those that are sent while it loads. */
@@ -43,7 +45,12 @@ export class Recorder {
       onTestFinished(() => stream.close())
       return { nextValue: () => stream.nextValue(), close: () => undefined }
     }
-    const value = await waitForSettled(open, next => pattern.test(JSON.stringify(next)), signal, 8000)
+    const value = await waitForSettled(
+      open,
+      next => pattern.test(JSON.stringify(next)),
+      signal,
+      readTimeoutMs,
+    )
     expect.soft(JSON.stringify(value), name).toMatch(pattern)
     return value
   }

@@ -4,6 +4,7 @@ import type { Sources } from '#main/cluster/live/index.ts'
 import { engineRuleKind } from '#shared/admission/trace/attribution.ts'
 import { type Denial, findDenials } from '#shared/admission/trace/denials.ts'
 import type { DenialCause } from '#shared/ipc/index.ts'
+import { maskQuotedSecrets } from '#shared/secrets/index.ts'
 import {
   findLimitRangeCause,
   findPluginCause,
@@ -22,7 +23,11 @@ export function createCauseReader(
   text: string,
   namespace: string,
 ): (sources: Sources, helmReleases: HelmRevisionReader) => readonly DenialCause[] {
-  const denials = findDenials(text).map(denial => ({ ...denial, namespace: denial.namespace || namespace }))
+  const denials = findDenials(text).map(denial => ({
+    ...denial,
+    message: maskQuotedSecrets(denial.message),
+    namespace: denial.namespace || namespace,
+  }))
   return (sources, helmReleases) =>
     denials.map(denial => findFailureCause(denial, sources, helmReleases) ?? findCause(denial, sources))
 }

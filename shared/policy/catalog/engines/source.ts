@@ -10,6 +10,7 @@ import { memoizeByObject } from '#shared/admission/engines/outcomes.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { at, listAt, type SourceLoadState, textAt, timeAt } from '#shared/kube/index.ts'
+import { hideSecretData } from '#shared/secrets/index.ts'
 import { createField } from '../match.ts'
 import type { CatalogCode, CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
 import { getRawRule, toCatalogBindings } from './bindings.ts'
@@ -150,7 +151,7 @@ function toExpressionRule(expression: EngineExpression, { expressions }: EngineR
 }
 
 function toYamlCode(value: unknown): CatalogCode {
-  return { language: 'text', text: printYaml(value).trimEnd(), warnings: [] }
+  return { language: 'text', text: printYaml(hideSecretData(value)).trimEnd(), warnings: [] }
 }
 
 /** A rule without expressions is shown as YAML. */
