@@ -34,8 +34,10 @@ export type ExemptRequest = Extract<RolloutRequest['change'], { type: 'exempt' }
 export interface NamespaceReadiness {
   /** Empty for cluster-scoped objects, whose `state` is null. */
   readonly name: string
-  readonly state: CoverageState | null
-  /** The number of top-level owners that enforcing would newly deny. A minimum if `isPartial`. */
+  readonly state: CoverageState | 'partlyEnforced' | null
+  /** Why the policy cannot be enforced here. */
+  readonly blocker?: string | undefined
+  /** The number of top-level owners that the enforced policy would deny. A minimum if `isPartial`. */
   readonly violations: number
   readonly isPartial: boolean
 }

@@ -1,4 +1,5 @@
 /** "Try in another cluster" between two real control planes. */
+
 import { readFile, writeFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse, parseAllDocuments, stringify } from 'yaml'
@@ -10,6 +11,7 @@ import { seededRandom } from '../support/random.ts'
 import { isSoak } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'
 import { eventually } from './operationsEngine.ts'
+import { manifest } from './rollout/manifests.ts'
 import { startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const { signal } = new AbortController()
@@ -20,16 +22,6 @@ let target: Cluster
 let app: WriteHarness
 const contexts = new Map<string, string>()
 
-const manifest = (
-  apiVersion: string,
-  kind: string,
-  path: string,
-  rest: object = {},
-  metadata: object = {},
-) => {
-  const [name = '', namespace] = path.split('/').reverse()
-  return { apiVersion, kind, metadata: { name, namespace, ...metadata }, ...rest }
-}
 const apply = (cluster: Cluster, objects: readonly object[]) =>
   cluster.apply(objects.map(object => JSON.stringify(object)).join('\n---\n'))
 const toRef = (group: string, resource: string, name: string, namespace = ''): ObjectRef => ({
@@ -312,6 +304,11 @@ it('predicts the objects that seeded CRDs break', async () => {
 })
 
 it('copies no fields that belong to the source, and keeps those of the target', async () => {
+  const protections = {
+    'kustomize.toolkit.fluxcd.io/prune': 'disabled',
+    'argocd.argoproj.io/sync-options': 'Prune=false',
+    'helm.sh/resource-policy': 'keep',
+  }
   const create = async (cluster: Cluster, release: string) => {
     const { caBundle } = cluster.webhook.clientConfig('/')
     const webhook = {
@@ -322,8 +319,12 @@ it('copies no fields that belong to the source, and keeps those of the target', 
     const { uid } = (await getApi(release).get(toRef('', 'namespaces', 'a'))).metadata
     const metadata = {
       ...object.metadata,
-      labels: { [release]: 'yes', 'app.kubernetes.io/managed-by': 'Helm' },
-      annotations: { 'meta.helm.sh/release-name': release },
+      labels: {
+        [release]: 'yes',
+        'app.kubernetes.io/managed-by': 'Helm',
+        ...(release === 'staging' && { 'applyset.kubernetes.io/part-of': 'staging' }),
+      },
+      annotations: { 'meta.helm.sh/release-name': release, ...(release === 'prod' && protections) },
       finalizers: [`example.com/${release}`],
       ownerReferences: [{ apiVersion: 'v1', kind: 'Namespace', name: 'a', uid }],
     }

@@ -5,7 +5,7 @@ import { waitForSettled } from '#main/cluster/live/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { conversionClientPath, toPortableManifest } from '#main/features/writes/text/portable.ts'
 import { findContextConfigMaps } from '#shared/admission/engines/kyverno/context.ts'
-import { mapConcurrent } from '#shared/async/index.ts'
+import { mapConcurrent, once } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { type AppError, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { ContextEntry, HandlersOf } from '#shared/ipc/index.ts'
@@ -19,7 +19,15 @@ import {
   textAt,
   toObjectKey,
 } from '#shared/kube/index.ts'
-import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import {
+  type IsolatedPart,
+  isolateBinding,
+  isolateException,
+  isolateParameter,
+  leaveOut,
+  type OtherPolicy,
+} from './otherPolicies.ts'
 import { describeUnreadParts, findPolicy, getPolicyParts, type PolicyPart } from './policyObjects.ts'
 
 interface PromotionDependencies {
@@ -90,24 +98,69 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
   const message = `Could not find the policy ${ref.name} in ${source.label}. Check that you can list it.`
   if (!policy?.ref) throw appError('gone', message)
   const object = await source.api.get(policy.ref, source.signal)
-  const configMaps = findContextConfigMaps(object).map(ref => ({ role: 'parameter', ref }))
+  const configMaps = findContextConfigMaps(object).map((ref): PolicyPart => ({ role: 'parameter', ref }))
   const allParts = [...getPolicyParts(policy), ...configMaps]
   const parts = new Map(allParts.map(part => [toObjectKey(part.ref), part]))
-  const results = await mapConcurrent([...parts.values()], concurrency, part => readPart(part, source))
   const existing = findPolicy(targetCatalog, policy.ref)
+  const getOthers = once(() => readOtherPolicies(targetCatalog, existing, target))
+  const results = await mapConcurrent(
+    [...parts.values()],
+    concurrency,
+    async (part): Promise<IsolatedPart> => {
+      const copy = await readPart(part, source)
+      if (typeof copy === 'string') return leaveOut(copy)
+      const live = await tryGet(part.ref, target)
+      if (isAppError(live) && live.body.kind !== 'gone')
+        return leaveOut(
+          `The ${formatObjectName(part.role, part.ref)} is left out, because it could not be read in ${target.label}. ${live.message}`,
+        )
+      const replaced = isAppError(live) ? null : live
+      if (part.role === 'exception') return isolateException(copy, replaced, object)
+      return part.role === 'parameter'
+        ? isolateParameter(copy, replaced, await getOthers())
+        : isolateBinding(copy, replaced)
+    },
+  )
   const extras = (existing ? getPolicyParts(existing) : []).filter(part => !parts.has(toObjectKey(part.ref)))
   const extraNames = extras.map(part => formatObjectName(part.role, part.ref))
   const unresolved = policy.bindings.filter(({ parameter }) => parameter?.state === 'missing')
   return {
-    objects: [object, ...results.filter(result => typeof result !== 'string')],
+    objects: [object, ...results.flatMap(result => result.object ?? [])],
     notes: [
       ...describeUnreadParts(catalog, policy, source.label),
       ...unresolved.map(({ name }) => `Binding ${name} already lacks a parameter in ${source.label}.`),
-      ...results.filter(result => typeof result === 'string'),
+      ...results.flatMap(result => result.notes),
       ...(existing ? describeUnreadParts(targetCatalog, existing, target.label) : []),
       ...extraNames.map(name => `${target.label} also has the ${name}. This draft does not delete it.`),
     ],
   }
+}
+
+/** Reads the target's other policies that can have parameters. Returns null unless all could be read. */
+async function readOtherPolicies(
+  catalog: PolicyCatalog,
+  own: CatalogPolicy | undefined,
+  target: Cluster,
+): Promise<readonly OtherPolicy[] | null> {
+  if (
+    catalog.sources.some(
+      ({ kind, state }) =>
+        /Policy(Binding)?$|kyverno\.io$/.test(kind) && (state === 'unreadable' || state === 'loading'),
+    )
+  )
+    return null
+  const candidates = catalog.policies.filter(
+    item => item !== own && (item.paramKind || item.ref?.resource.group === 'kyverno.io'),
+  )
+  const others = await mapConcurrent(candidates, concurrency, async item => {
+    const refs = [item, ...item.bindings.filter(({ parameter }) => parameter !== null)].flatMap(
+      ({ ref }) => ref ?? [],
+    )
+    const results = await Promise.all(refs.map(ref => tryGet(ref, target)))
+    const [policy, ...bindings] = results.flatMap(result => (isAppError(result) ? [] : [result]))
+    return policy === undefined || results.some(isAppError) ? null : { policy, bindings }
+  })
+  return others.includes(null) ? null : others.filter(other => other !== null)
 }
 
 /** Returns the object, or a note that says why it is left out. Never requests a Secret. */

@@ -9,19 +9,20 @@ export function findPolicy({ policies }: PolicyCatalog, object: ObjectRef): Cata
 }
 
 export interface PolicyPart {
-  /** For example `binding` or `parameter`. */
-  readonly role: string
+  readonly role: 'binding' | 'constraint' | 'parameter' | 'exception'
   readonly ref: ObjectRef
 }
 
 /** The objects besides the policy that decide its effect. An engine generates its native policies again. */
 export function getPolicyParts({ bindings, related = [] }: CatalogPolicy): readonly PolicyPart[] {
   return [
-    ...bindings.flatMap(({ ref, caption, parameter }) => [
-      ...(ref === null ? [] : [{ role: caption.toLowerCase(), ref }]),
-      ...(parameter?.refs ?? []).map(ref => ({ role: 'parameter', ref })),
+    ...bindings.flatMap(({ ref, caption, parameter }): PolicyPart[] => [
+      ...(ref === null ? [] : [{ role: caption === 'Constraint' ? 'constraint' : 'binding', ref } as const]),
+      ...(parameter?.refs ?? []).map((ref): PolicyPart => ({ role: 'parameter', ref })),
     ]),
-    ...related.filter(({ role }) => role === 'Exception').map(({ ref }) => ({ role: 'exception', ref })),
+    ...related
+      .filter(({ role }) => role === 'Exception')
+      .map(({ ref }): PolicyPart => ({ role: 'exception', ref })),
   ]
 }
 

@@ -18,7 +18,7 @@ const objectMethods: readonly Option[] = [
   {
     id: 'overwrite',
     label: 'overwrite',
-    detail: 'Creates or replaces. Keeps owners, finalizers and CA bundles.',
+    detail: 'Creates or replaces. Keeps owners, protections and CA bundles.',
   },
 ]
 const patchMethods: readonly Option[] = [

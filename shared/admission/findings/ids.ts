@@ -54,6 +54,7 @@ export const findingIds = [
   // Policies, bindings, parameters
   'policy-not-bound',
   'binding-without-policy',
+  'copy-outdated',
   'parameter-missing',
   'parameter-kind-not-served',
   'parameter-invalid',

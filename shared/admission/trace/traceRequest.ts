@@ -75,7 +75,7 @@ function rejectDryRunConnect(run: TraceRun): boolean {
 }
 
 /** If a webhook or policy changes the object, the whole chain runs once more. The rounds are 0 and 1. */
-function runMutatingChain(run: TraceRun): void {
+export function runMutatingChain(run: TraceRun): void {
   const reinvocation = createReinvocationState()
   runPlugins(mutatingPlugins, run, 0, true)
   runMutatingPolicies(run, reinvocation, 0)

@@ -35,7 +35,7 @@ export interface ImpactGroup {
   readonly kinds: readonly { readonly kind: string; readonly resource: string; readonly count: number }[]
   /** The kinds of the directly affected objects, such as Pod when the owner is a Deployment. */
   readonly affectedKinds: readonly string[]
-  /** The number of affected top-level owners by namespace. */
+  /** The number of affected top-level owners by namespace. A Namespace counts in itself. */
   readonly namespaces: Readonly<Record<string, number>>
   /** True if some owners are affected only through the objects that they own. */
   readonly isIndirect: boolean
@@ -181,7 +181,8 @@ export class ImpactAggregator {
       totals.affectedKinds.add(affectedKind)
       if (sources.length === 0) {
         totals.kinds.set(kind, { kind, resource, count: (totals.kinds.get(kind)?.count ?? 0) + 1 })
-        totals.namespaces.set(namespace, (totals.namespaces.get(namespace) ?? 0) + 1)
+        const scope = group === '' && kind === 'Namespace' ? name : namespace
+        totals.namespaces.set(scope, (totals.namespaces.get(scope) ?? 0) + 1)
         totals.isIndirect ||= affectedKind !== kind
       }
       for (const [key, { source, message }] of new Map(newItems.map(item => [JSON.stringify(item), item]))) {
@@ -191,6 +192,10 @@ export class ImpactAggregator {
         if (cause.examples.length < maxExamples) cause.examples.push({ kind, ref })
       }
     }
+  }
+
+  isDenied(owner: AuditedObject, source: string): boolean {
+    return this.#byType.get('denied')?.owners.get(objectKey(owner))?.includes(source) ?? false
   }
 
   groups(): readonly ImpactGroup[] {

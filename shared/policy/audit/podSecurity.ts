@@ -8,8 +8,9 @@ import {
   readPolicy,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import { toCheckedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
+import { findLiftedRestrictions } from '#shared/apiserver/plugins/podSecurity/restrictions.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { isEqual, type KubeObject, objectOf, type ResourceInfo } from '#shared/kube/index.ts'
+import { isEqual, type KubeObject, newestMinor, objectOf, type ResourceInfo } from '#shared/kube/index.ts'
 import type { ImpactItem } from './impact.ts'
 import type { ObjectChange } from './types.ts'
 
@@ -20,6 +21,8 @@ export interface LevelChange {
   /** One description for each changed mode, such as `enforce from baseline:latest to restricted:latest`. */
   readonly modeChanges: readonly string[]
   readonly isRelaxed: boolean
+  /** What is no longer forbidden. Another version can allow more without a lower level. */
+  readonly lifted: readonly string[]
 }
 
 /** Returns null unless the change modifies an existing Namespace's Pod Security levels. */
@@ -31,9 +34,10 @@ export function getLevelChange(change: ObjectChange): LevelChange | null {
     .filter(mode => !isEqual(before[mode], after[mode]))
     .map(mode => `${mode} from ${formatLevel(before[mode])} to ${formatLevel(after[mode])}`)
   const isRelaxed = compareLevels(after.enforce.level, before.enforce.level) < 0
+  const lifted = findLiftedRestrictions(before.enforce, after.enforce, newestMinor)
   return modeChanges.length === 0
     ? null
-    : { namespace: change.after.metadata.name, before, after, modeChanges, isRelaxed }
+    : { namespace: change.after.metadata.name, before, after, modeChanges, isRelaxed, lifted }
 }
 
 const checkedResources = new Set([
@@ -41,10 +45,14 @@ const checkedResources = new Set([
   ...['apps/deployments', 'apps/statefulsets', 'apps/daemonsets'],
 ])
 
-/** Pods and the workloads that create them. ReplicaSets would duplicate their Deployments' results. */
-export function podSecurityResources({ servedApis }: ClusterState): readonly ResourceInfo[] {
+/** Pods and the workloads that create them. ReplicaSets matter only if they have no Deployment. */
+export function podSecurityResources(
+  { servedApis }: ClusterState,
+  hasReplicaSets = false,
+): readonly ResourceInfo[] {
+  const names = hasReplicaSets ? new Set([...checkedResources, 'apps/replicasets']) : checkedResources
   return servedApis.resources.filter(
-    info => info.version === 'v1' && checkedResources.has(`${info.group}/${info.resource}`),
+    info => info.version === 'v1' && names.has(`${info.group}/${info.resource}`),
   )
 }
 

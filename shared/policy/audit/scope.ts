@@ -1,7 +1,7 @@
 import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { guessResourceName, itemsOf, type ResourceInfo } from '#shared/kube/index.ts'
+import { at, guessResourceName, itemsOf, type ResourceInfo, stringsOf } from '#shared/kube/index.ts'
 import { getParsedPolicy } from './auditor.ts'
 import { admissionKindQuery } from './overlay.ts'
 
@@ -74,4 +74,24 @@ function rankVersion(info: ResourceInfo, rules: readonly Rule[]): number {
     ({ apiVersions }) => apiVersions.includes('*') || apiVersions.includes(info.version),
   )
   return (isListedVersion ? 0 : 2) + (info.preferred ? 0 : 1)
+}
+
+/**
+ * Returns a note if the rules match requests that are not simulated, such as DELETE, CONNECT and subresource
+ * requests.
+ */
+export function describeSkippedRequests(rules: readonly unknown[]): readonly string[] {
+  const values = (field: string) => rules.flatMap(rule => stringsOf(at(rule, field)))
+  const resources = values('resources')
+  const skipped = [
+    ...['DELETE', 'CONNECT'].filter(operation =>
+      values('operations').some(value => value === operation || value === '*'),
+    ),
+    ...new Set(
+      resources.filter(resource => resource.includes('/') || resource === 'events' || resource === 'leases'),
+    ),
+  ]
+  return skipped.length === 0
+    ? []
+    : [`The rules also match requests that were not evaluated: ${skipped.slice(0, 10).join(', ')}.`]
 }

@@ -81,6 +81,13 @@ function getBindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace)
   return state === undefined ? { state: 'inactive', reason: 'The binding has no action.' } : { state, reason }
 }
 
+export function mayMatchNamespace(
+  conditions: readonly NamespaceCondition[],
+  namespace: CatalogNamespace,
+): boolean {
+  return matchAll(conditions, namespace).matches !== false
+}
+
 /** Returns a memoized function that lists the namespaces a binding selects, or null if unknown. */
 export function createNamespaceResolver(
   namespaces: readonly CatalogNamespace[] | null,

@@ -47,6 +47,8 @@ export interface FindingSources extends WebhookInputs, PolicySnapshot, HealthSou
   readonly apiServices: ObjectListState
   /** Absent if Kyverno and Gatekeeper are not checked. */
   readonly engines?: EngineState
+  /** The copies from Enforce and Add exception that no longer match their originals. */
+  readonly outdatedCopies?: readonly KubeObject[]
   readonly expressions: ExpressionProvider
   /** The results of evaluating expressions against existing objects. */
   readonly sampleRuns: readonly SampleRun[]

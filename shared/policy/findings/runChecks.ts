@@ -14,6 +14,7 @@ import { checkBackends } from './checks/backends.ts'
 import { checkBlastRadius } from './checks/blastRadius.ts'
 import { checkBypasses } from './checks/bypasses.ts'
 import { checkConnectivity } from './checks/connectivity.ts'
+import { checkCopies } from './checks/copies.ts'
 import { checkMissingVersions, checkStoredVersions } from './checks/crds.ts'
 import { checkSpecs } from './checks/declarations.ts'
 import { checkEngines, getEngineNotes } from './checks/engines.ts'
@@ -40,6 +41,7 @@ const checks: readonly Check[] = [
   checkStoredVersions,
   checkBypasses,
   checkParameters,
+  checkCopies,
   checkExpressionsStatically,
   checkSampleRuns,
   checkMutations,

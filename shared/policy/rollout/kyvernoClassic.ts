@@ -1,91 +1,103 @@
-import type { EngineObjects } from '#shared/admission/engines/model.ts'
+import { toResourceRules } from '#shared/admission/engines/kyverno/legacy.ts'
+import { getNamespaceScope } from '#shared/admission/engines/kyverno/match.ts'
+import { allOperations, type Rule } from '#shared/admission/model/rules.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { valueAt } from '#shared/diff/index.ts'
+import { at, type KubeObject, listAt, listOf, textAt } from '#shared/kube/index.ts'
+import { mayMatchNamespace } from '../catalog/coverage.ts'
+import type { CatalogNamespace } from '../catalog/types.ts'
 import {
-  at,
-  type FieldPath,
-  fieldsOf,
-  type KubeObject,
-  listAt,
-  listOf,
-  stringsOf,
-} from '#shared/kube/index.ts'
-import { writeException } from './kyvernoException.ts'
-import { findOriginal, listAll, setField, toChanges } from './objects.ts'
-import type { Action, Rollout, RolloutPolicy } from './types.ts'
-import { toKyvernoMatch } from './workload.ts'
+  type ActionRule,
+  addEnforceOverrides,
+  deniesUpdatesByOverride,
+  isRuleDenying,
+  readActionRules,
+  setActionEverywhere,
+} from './kyvernoActions.ts'
+import { exemptFromClassic } from './kyvernoClassicException.ts'
+import { matchesNamespaces } from './namespaceRules.ts'
+import { findOriginal, listAll, listNamespaces, toChanges } from './objects.ts'
+import type { PolicyCheck, Rollout, RolloutPolicy } from './types.ts'
 
-const group = 'kyverno.io'
-const policyAction = ['spec', 'validationFailureAction']
-const policyOverrides = ['spec', 'validationFailureActionOverrides']
+/** Kyverno matches overrides against the namespace that contains an object, and a Namespace is in none. */
+const noNamespace: CatalogNamespace = { name: '', labels: {} }
 
 /** For ClusterPolicy and Policy. */
-export function createClassicRollout(target: RolloutPolicy, source: EngineObjects): Rollout {
-  const { kind, namespace, name } = target
-  const policy = findOriginal(listAll(source, group, kind, namespace), name)
-  const rules = listAt(policy, 'spec', 'rules').flatMap((rule, index) =>
-    at(rule, 'validate') ? getActionPaths(policy, ['spec', 'rules', index, 'validate']) : [],
-  )
+export function createClassicRollout(target: RolloutPolicy, cluster: ClusterState): Rollout {
+  const policy = findOriginal(listAll(cluster, 'kyverno.io', target.kind, target.namespace), target.name)
+  const rules = readActionRules(policy)
   return {
-    names: [name],
+    names: [target.name],
     spec: policy.spec,
-    setAction: action =>
-      toChanges(
+    rules: rules.flatMap(getRequestRules),
+    getChecks: namespace =>
+      ['', namespace.name].includes(target.namespace) ? getChecks(policy, rules, namespace) : [],
+    getWarnings: changes =>
+      rules
+        .filter(rule => deniesUpdatesByOverride(policy, rule))
+        .filter(({ path }) =>
+          changes.some(
+            ({ after }) => valueAt(after, [...path, 'validate', 'allowExistingViolations']) === false,
+          ),
+        )
+        .map(
+          ({ name }) =>
+            `The overrides of rule ${name} also deny updates to objects that already violate it. To keep that, allowExistingViolations becomes false in all namespaces.`,
+        ),
+    setAction: action => toChanges(policy, setActionEverywhere(policy, action)),
+    denyIn: names => {
+      const known = new Map(listNamespaces(cluster).map(item => [item.name, item]))
+      return toChanges(
         policy,
-        rules.reduce((result, rule) => setAction(result, rule, action), policy),
-      ),
-    denyIn: names =>
-      toChanges(
-        policy,
-        rules.reduce((result, rule) => addOverride(result, rule, names), policy),
-      ),
-    exempt: exemption => {
-      const policyName = namespace === '' ? name : `${namespace}/${name}`
-      const exceptions = [{ policyName, ruleNames: getRuleNames(exemption.rule) }]
-      const spec = { exceptions, ...toKyvernoMatch(exemption) }
-      return writeException({ group, policy: name, spec }, exemption, source)
+        addEnforceOverrides(
+          policy,
+          names.map(name => known.get(name) ?? { name, labels: null }),
+        ),
+      )
     },
+    exempt: exemption => exemptFromClassic(policy, exemption, cluster),
   }
 }
 
-/** The fields that decide a rule's action: its own, or else the policy's. */
-type ActionPaths = Readonly<Record<'action' | 'overrides', FieldPath>>
-
-const isEnforce = (action: unknown): boolean => String(action).toLowerCase() === 'enforce'
-
-function getActionPaths(policy: KubeObject, validate: FieldPath): ActionPaths {
-  const { failureAction, failureActionOverrides } = fieldsOf(valueAt(policy, validate))
-  // The policy's overrides cannot enforce a rule whose own action is Audit.
-  const needsOwn = listOf(failureActionOverrides).length > 0 || (failureAction && !isEnforce(failureAction))
-  return {
-    action: failureAction ? [...validate, 'failureAction'] : policyAction,
-    overrides: needsOwn ? [...validate, 'failureActionOverrides'] : policyOverrides,
-  }
-}
-
-function setAction(policy: KubeObject, rule: ActionPaths, action: Action): KubeObject {
-  const cleared = setField(setField(policy, policyOverrides, undefined), rule.overrides, undefined)
-  if (action === 'Deny') return setField(cleared, rule.action, 'Enforce')
-  // Without `emitWarning`, Audit only writes reports.
-  return setField(setField(cleared, rule.action, 'Audit'), ['spec', 'emitWarning'], true)
-}
-
-/** The first matching override applies, and Kyverno rejects a namespace that is listed under both actions. */
-function addOverride(policy: KubeObject, rule: ActionPaths, names: readonly string[]): KubeObject {
-  const entries = listOf(valueAt(policy, rule.overrides)).map(fieldsOf)
-  if (entries.length === 0 && isEnforce(valueAt(policy, rule.action))) return policy
-  const merged = isEnforce(entries[0]?.action) && !entries[0]?.namespaceSelector ? entries.shift() : undefined
-  const others = entries.flatMap(entry => {
-    const namespaces = stringsOf(entry.namespaces).filter(name => !names.includes(name))
-    if (entry.namespaces === undefined) return entry
-    return namespaces.length === 0 ? [] : { ...entry, namespaces }
+function getChecks(
+  policy: KubeObject,
+  rules: readonly ActionRule[],
+  namespace: CatalogNamespace,
+): readonly PolicyCheck[] {
+  const isDenying = (rule: ActionRule, scope: CatalogNamespace): boolean =>
+    at(policy, 'spec', 'admission') !== false && isRuleDenying(policy, rule, scope)
+  const matching = rules.filter(({ spec }) => mayMatchNamespace(getNamespaceScope(spec, ''), namespace))
+  return matching.flatMap((rule, index) => {
+    // With `applyRules: One`, enforcing an earlier rule hides this one.
+    const earlier = at(policy, 'spec', 'applyRules') === 'One' ? matching.slice(0, index) : []
+    const order = [rule, ...earlier.filter(item => isDenying(item, namespace))].map(({ name }) => name)
+    const check = {
+      name: `violations of rule ${order.join(' after ')}`,
+      isDenied: isDenying(rule, namespace),
+    }
+    if (policy.kind === 'Policy' || !getRequestRules(rule).some(matchesNamespaces)) return [check]
+    return [
+      check,
+      {
+        name: `violations of rule ${rule.name} by the Namespace itself`,
+        isDenied: isDenying(rule, noNamespace),
+      },
+    ]
   })
-  const namespaces = [...new Set([...stringsOf(merged?.namespaces), ...names])]
-  return setField(policy, rule.overrides, [{ action: 'Enforce', namespaces }, ...others])
 }
 
-/** Includes the rules that Kyverno generates for Pod controllers. It shortens their names to 63 characters. */
-function getRuleNames(rule: string | undefined): readonly string[] {
-  if (rule === undefined) return ['*']
-  const podRule = rule.replace(/^autogen-(cronjob-)?/, '')
-  return ['', 'autogen-', 'autogen-cronjob-'].map(prefix => `${prefix}${podRule}`.slice(0, 63))
+/** A rule without `operations` receives all of them, but only `deny` conditions and CEL can reject a deletion. */
+function getRequestRules({ spec, images }: ActionRule): readonly Rule[] {
+  const conditions = [...listOf(spec.preconditions), ...listAt(spec, 'preconditions', 'all')]
+  const skipsDelete = conditions.some(
+    item =>
+      textAt(item, 'key').includes('request.operation') &&
+      textAt(item, 'operator') === 'NotEquals' &&
+      at(item, 'value') === 'DELETE',
+  )
+  const canDenyDelete = /"deny":|DELETE|request\.operation/.test(JSON.stringify(spec))
+  const operations = ['CREATE', 'UPDATE', ...(canDenyDelete && !skipsDelete ? ['DELETE'] : [])]
+  return toResourceRules(spec, images.length > 0 ? 'verifyImages' : 'validate', []).map(rule =>
+    rule.operations === allOperations ? { ...rule, operations } : rule,
+  )
 }

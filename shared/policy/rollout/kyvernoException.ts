@@ -1,8 +1,8 @@
 import { kyverno } from '#shared/admission/engines/kyverno/engine.ts'
 import type { EngineObjects } from '#shared/admission/engines/model.ts'
 import { appError } from '#shared/errors/index.ts'
-import { apiVersionOf } from '#shared/kube/index.ts'
-import { listAll, toChanges, toExceptionName, withReason } from './objects.ts'
+import { apiVersionOf, type KubeObject, listAt } from '#shared/kube/index.ts'
+import { addItem, listAll, setField, toChanges, toExceptionName, withReason } from './objects.ts'
 import type { Exemption, RolloutChange } from './types.ts'
 
 const kind = 'PolicyException'
@@ -21,8 +21,18 @@ export function writeException(
   const name = toExceptionName(exemption, policy)
   const existing = listAll(source, group, kind, namespace).find(({ metadata }) => metadata.name === name)
   const base = existing ?? { apiVersion: apiVersionOf(info), kind, metadata: { name, namespace } }
-  const changes = toChanges(existing ?? null, withReason({ ...base, spec }, exemption))
-  return { changes, warning: allowed === '*' ? undefined : describeRestriction(allowed) }
+  const changes = toChanges(existing ?? null, withReason(replaceSpec(base, spec), exemption))
+  return { changes, warnings: allowed === '*' ? [] : [describeRestriction(allowed)] }
+}
+
+/** Keeps the Pod Security controls that an earlier exception lifted, unless the new one lifts the whole rule. */
+function replaceSpec(exception: KubeObject, spec: object): KubeObject {
+  const path = ['spec', 'podSecurity']
+  const replaced: KubeObject = { ...exception, spec }
+  const controls = listAt(replaced, ...path)
+  if (controls.length === 0) return replaced
+  const earlier = setField(replaced, path, listAt(exception, ...path))
+  return controls.reduce<KubeObject>((result, control) => addItem(result, path, control), earlier)
 }
 
 function describeRestriction(allowed: string | null): string {

@@ -1,4 +1,5 @@
 import type { EngineObjects } from '#shared/admission/engines/model.ts'
+import { findUnmetRequirement, readSelector } from '#shared/admission/model/selectors.ts'
 import { valueAt, withoutValue, withValue } from '#shared/diff/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import {
@@ -8,9 +9,12 @@ import {
   itemsOf,
   type KubeObject,
   listOf,
+  textAt,
 } from '#shared/kube/index.ts'
 import { hashText } from '#shared/text/index.ts'
 import { getOriginalName } from '../audit/copies.ts'
+import { toCatalogNamespace } from '../catalog/catalog.ts'
+import type { CatalogNamespace } from '../catalog/types.ts'
 import type { Changes, Exemption } from './types.ts'
 
 export const nameLabel = 'kubernetes.io/metadata.name'
@@ -21,6 +25,14 @@ export function listAll(source: EngineObjects, group: string, kind: string, name
   const error = list.state === 'loading' ? { message: 'They are still loading.' } : getListError(list)
   if (error === null) return [...itemsOf(list)]
   throw appError('denied', `Could not list all ${kind} objects. ${error.message}`)
+}
+
+export function listNamespaces(source: EngineObjects): readonly CatalogNamespace[] {
+  return listAll(source, '', 'Namespace').map(toCatalogNamespace)
+}
+
+export function selectsNamespace(selector: unknown, { labels }: CatalogNamespace): boolean {
+  return findUnmetRequirement(readSelector(selector), labels ?? {}) === null
 }
 
 /** Returns the object with this name or, for a copy, its original. @throws AppError `gone` */
@@ -46,6 +58,13 @@ export const toChanges = (before: KubeObject | null, after: KubeObject | null): 
 export function describeExemption({ scope, namespace, info, workload }: Exemption): string {
   if (scope === 'namespace') return `namespace ${namespace}`
   return `${info.kind} ${namespace && `${namespace}/`}${workload.metadata.name}`
+}
+
+/** Quotes the message of each CEL validation, or else its expression. */
+export function describeValidations(validations: readonly unknown[]): string {
+  return validations
+    .map(item => `“${(textAt(item, 'message') || textAt(item, 'expression')).trim()}”`)
+    .join(', ')
 }
 
 /** A DNS label. The hash keeps it unique after shortening, and when a dash in a name makes it ambiguous. */

@@ -1,30 +1,59 @@
-import type { EngineObjects } from '#shared/admission/engines/model.ts'
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { findViolations } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
 import {
   compareLevels,
   formatLevel,
+  type LevelVersion,
   labelPrefix,
   readPolicy,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import { toCheckedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
+import {
+  findLiftedRestrictions,
+  listRestrictions,
+} from '#shared/apiserver/plugins/podSecurity/restrictions.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
-import { type KubeObject, newestMinor, objectAt, textAt } from '#shared/kube/index.ts'
+import { type KubeObject, objectAt, textAt } from '#shared/kube/index.ts'
+import type { CatalogNamespace } from '../catalog/types.ts'
+import { listExemptObjects } from './exemptObjects.ts'
 import { findOriginal, listAll, setField, toChanges, withReason } from './objects.ts'
-import type { Action, Changes, Exemption, Rollout, RolloutChange, RolloutPolicy } from './types.ts'
+import type {
+  Action,
+  Changes,
+  Exemption,
+  PolicyCheck,
+  Rollout,
+  RolloutChange,
+  RolloutPolicy,
+} from './types.ts'
 
 /** The level that was enforced before, which going back to Warn restores. */
 const previousPath = ['metadata', 'annotations', 'gatehouse/previous-pod-security']
 
 /** A level, such as `restricted:latest`, applies to the namespaces that use it in any mode. */
-export function createPodSecurityRollout({ name }: RolloutPolicy, source: EngineObjects): Rollout {
-  const all = listAll(source, '', 'Namespace')
+export function createPodSecurityRollout({ name }: RolloutPolicy, cluster: ClusterState): Rollout {
+  const all = listAll(cluster, '', 'Namespace')
   return {
     names: [],
+    rules: [],
+    getChecks: namespace => getChecks(namespace, name, cluster.minor),
+    getWarnings: () => [],
     setAction: action => all.flatMap(namespace => setAction(namespace, name, action)),
     denyIn: names => names.flatMap(item => setAction(findOriginal(all, item), name, 'Deny')),
-    exempt: exemption => exemptNamespace(findOriginal(all, exemption.namespace), exemption),
+    exempt: exemption => exemptNamespace(findOriginal(all, exemption.namespace), exemption, cluster),
   }
+}
+
+/** Includes what the enforced level forbids, because a namespace can enforce only one level. */
+function getChecks({ labels }: CatalogNamespace, levelName: string, minor: number): readonly PolicyCheck[] {
+  const { enforce, warn, audit } = readPolicy(labels ?? {})
+  const level = [enforce, warn, audit].find(item => formatLevel(item) === levelName)
+  if (level === undefined) return []
+  return [
+    ...listRestrictions(enforce, minor).map(name => ({ name, isDenied: true })),
+    ...findLiftedRestrictions(level, enforce, minor).map(name => ({ name, isDenied: false })),
+  ]
 }
 
 function setAction(namespace: KubeObject, name: string, action: Action): Changes {
@@ -52,16 +81,27 @@ function relax(namespace: KubeObject, level: string): KubeObject {
 }
 
 /** Enforces the strictest lower level that the workload meets. */
-function exemptNamespace(namespace: KubeObject, exemption: Exemption): RolloutChange {
+function exemptNamespace(namespace: KubeObject, exemption: Exemption, cluster: ClusterState): RolloutChange {
   const message = 'Pod Security cannot exempt one workload. Exempt its namespace, or move it to its own.'
   if (exemption.scope === 'workload') throw appError('invalid', message)
   const { enforce } = readPolicy(objectAt(namespace, 'metadata', 'labels'))
-  if (enforce.level === 'privileged') return { changes: [] }
-  const template = getWorkloadTemplate(exemption.workload) ?? exemption.workload
-  const pod = toCheckedPod(objectAt(template, 'metadata'), objectAt(template, 'spec'))
-  const baseline = { ...enforce, level: 'baseline' } as const
-  const isEnough = enforce.level === 'restricted' && findViolations(baseline, pod, newestMinor).length === 0
-  const level = isEnough ? formatLevel(baseline) : 'privileged'
-  const changes = toChanges(namespace, withReason(relax(namespace, level), exemption))
-  return { changes, warning: `The enforced level becomes ${level} for every Pod in ${exemption.namespace}.` }
+  const pods = listExemptObjects(exemption, cluster)
+    .map(object => getWorkloadTemplate(object) ?? object)
+    .map(template => toCheckedPod(objectAt(template, 'metadata'), objectAt(template, 'spec')))
+  const meets = (level: LevelVersion): boolean =>
+    pods.every(pod => findViolations(level, pod, cluster.minor).length === 0)
+  if (meets(enforce))
+    throw appError(
+      'invalid',
+      `${exemption.workload.metadata.name} needs no exception, because it meets the enforced level ${formatLevel(enforce)}.`,
+    )
+  const baseline: LevelVersion = { ...enforce, level: 'baseline' }
+  const level: LevelVersion = meets(baseline) ? baseline : { level: 'privileged', version: 'latest' }
+  const lifted = findLiftedRestrictions(enforce, level, cluster.minor).join(', ')
+  return {
+    changes: toChanges(namespace, withReason(relax(namespace, formatLevel(level)), exemption)),
+    warnings: [
+      `The enforced level becomes ${level.level} for every Pod in ${exemption.namespace}. This allows ${lifted}.`,
+    ],
+  }
 }

@@ -1,14 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import type { EngineObjects } from '#shared/admission/engines/model.ts'
-import {
-  at,
-  guessResourceName,
-  type KubeObject,
-  parseApiVersion,
-  type ResourceInfo,
-} from '#shared/kube/index.ts'
+import { at, type KubeObject } from '#shared/kube/index.ts'
+import { exemptionOf, sourceOf } from '#test/support/rolloutCluster.ts'
 import { createRollout } from './rollout.ts'
-import { type Exemption, podSecurityKind, type Rollout } from './types.ts'
+import { podSecurityKind, type Rollout } from './types.ts'
 
 const make = (
   apiVersion: string,
@@ -17,26 +11,6 @@ const make = (
   spec?: object,
 ): KubeObject => ({ apiVersion, kind, metadata, spec })
 const namespace = (name: string, labels = {}): KubeObject => make('v1', 'Namespace', { name, labels })
-const toInfo = ({ apiVersion, kind, metadata }: KubeObject): ResourceInfo => ({
-  ...{
-    ...parseApiVersion(apiVersion),
-    kind,
-    resource: guessResourceName(kind),
-    namespaced: 'namespace' in metadata,
-  },
-  ...{ preferred: true, singular: '', shortNames: [], categories: [], verbs: [], subresources: [] },
-})
-
-function sourceOf(objects: readonly KubeObject[], forbidden = ''): EngineObjects {
-  const served = [...objects, make('kyverno.io/v2', 'PolicyException', { name: '', namespace: '' })]
-  return {
-    servedApis: { resources: served.map(toInfo), failedGroups: new Set() },
-    objects: ({ kind }) =>
-      kind === forbidden
-        ? { state: 'unreadable', error: { kind: 'denied', message: 'Forbidden.' } }
-        : { state: 'known', staleSince: null, items: objects.filter(object => object.kind === kind) },
-  }
-}
 
 /** The rollout of the first object. */
 function rolloutOf([policy, ...others]: readonly [KubeObject, ...KubeObject[]], forbidden = ''): Rollout {
@@ -51,10 +25,6 @@ function deployment(name: string, labels: Record<string, string> = { app: name }
     { name, namespace: 'shop' },
     { template: { metadata: { labels }, spec: { containers: [{ name }] } } },
   )
-}
-
-function exemptionOf(workload: KubeObject, scope: Exemption['scope'] = 'workload'): Exemption {
-  return { scope, workload, info: toInfo(workload), namespace: 'shop', reason: 'Ticket 42' }
 }
 
 describe('native policies', () => {
@@ -173,9 +143,9 @@ describe('ClusterPolicy', () => {
       { template: { spec: { containers } } },
     )
     const rollout = rolloutOf([policy({}, {}), controller], args === null ? 'Deployment' : '')
-    const { changes, warning } = rollout.exempt(exemptionOf(deployment('web')))
+    const { changes, warnings } = rollout.exempt(exemptionOf(deployment('web')))
     expect(changes[0]?.after?.metadata.namespace).toBe(expectedNamespace)
-    expect(warning).toContain(text)
+    expect(warnings.at(-1)).toContain(text)
   })
 
   test('refuses a name that Kyverno would read as a wildcard', () => {
@@ -217,7 +187,7 @@ describe('Gatekeeper', () => {
     const [web, api] = [deployment('web'), deployment('web-api', { app: 'web', role: 'api' })]
     const rollout = rolloutOf([template, constraint({}), web, api])
     expect(() => rollout.exempt(exemptionOf(web))).toThrow('no label of its own')
-    expect(rollout.exempt(exemptionOf(api)).warning).toContain('role=api')
+    expect(rollout.exempt(exemptionOf(api)).warnings.at(-1)).toContain('role=api')
   })
 
   test.each([{ namespaces: ['other'] }, { excludedNamespaces: ['shop'] }])(

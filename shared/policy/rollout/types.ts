@@ -1,6 +1,7 @@
+import type { Rule } from '#shared/admission/model/rules.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import type { ObjectChange } from '../audit/types.ts'
-import type { CatalogBinding, CatalogPolicy } from '../catalog/types.ts'
+import type { CatalogBinding, CatalogNamespace, CatalogPolicy } from '../catalog/types.ts'
 
 export const podSecurityKind = 'Pod Security level'
 
@@ -42,7 +43,15 @@ export interface Exemption {
 
 export interface RolloutChange {
   readonly changes: Changes
-  readonly warning?: string | undefined
+  /** For an exception, these list everything that it lifts. */
+  readonly warnings: readonly string[]
+}
+
+/** A part of a policy that has its own action in a namespace. */
+export interface PolicyCheck {
+  /** What the check rejects, such as `host ports`. It stays the same when the action changes. */
+  readonly name: string
+  readonly isDenied: boolean
 }
 
 /** The actions for one policy. Each throws an AppError if the engine cannot express the change. */
@@ -51,6 +60,12 @@ export interface Rollout {
   readonly names: readonly string[]
   /** The spec that contains the policy's rules. */
   readonly spec?: unknown
+  /** The requests that the policy can deny. */
+  readonly rules: readonly Rule[]
+  /** Empty if the policy does not apply in the namespace. */
+  getChecks(namespace: CatalogNamespace): readonly PolicyCheck[]
+  /** Describes what changes from this rollout do besides setting an action or adding an exception. */
+  getWarnings(changes: Changes): readonly string[]
   /** Sets the action everywhere: also in future namespaces, and for cluster-scoped objects. */
   setAction(action: Action): Changes
   denyIn(namespaces: readonly string[]): Changes

@@ -9,6 +9,9 @@ import type { Exemption } from './types.ts'
 /** A CronJob names its Jobs after their scheduled time, in minutes since the epoch. */
 const toJobPattern = (cronJob: string): string => `^${cronJob.replace(/[^a-z0-9-]/g, '[.]')}-[0-9]{8}$`
 
+/** How an exception finds the object of any request. This use of `oldObject` compares nothing. */
+export const requestObjects = '[object, oldObject]'
+
 /** JSON strings are valid CEL string literals. */
 const quote = (text: string): string => JSON.stringify(text)
 
@@ -26,7 +29,7 @@ export function toCelCondition({ scope, namespace, info, workload }: Exemption):
   const owners = [`owner.kind == ${quote(info.kind)} && owner.name == ${quote(name)}`, indirectOwner]
   return `${isInNamespace} && (
   ${isWorkload} ||
-  [object, oldObject].exists(o, o != null && o.?metadata.?ownerReferences.orValue([]).exists(owner,
+  ${requestObjects}.exists(o, o != null && o.?metadata.?ownerReferences.orValue([]).exists(owner,
     ${owners.filter(Boolean).join(' ||\n    ')})))`
 }
 

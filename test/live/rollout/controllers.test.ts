@@ -1,10 +1,10 @@
 /** The rollout scenario with the real Kyverno and Gatekeeper controllers. Runs only in the soak. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
+import type { Cluster } from '../../cluster/harness/index.ts'
 import { type Controller, startGatekeeper, startKyverno } from '../../oracles/controllers.ts'
 import { isSoak } from '../../support/soak.ts'
 import { gatekeeperCases, kyvernoCases, namespacedCases } from './objects.ts'
-import { exempt, inA, RolloutScenario, runRollout } from './scenario.ts'
+import { exempt, inA, RolloutScenario, runRollout, startWithController } from './scenario.ts'
 
 const timeout = 1_800_000
 
@@ -17,11 +17,9 @@ describe.runIf(isSoak).each([
   let scenario: RolloutScenario
 
   beforeAll(async () => {
-    cluster = await startCluster({ nodes: 1 })
-    controller = await start(cluster)
-    // Kyverno reports a policy as not ready unless its reports controller can read the matched kinds.
-    const account = '--serviceaccount=kyverno:kyverno-reports-controller'
-    await cluster.kubectl(['create', 'clusterrolebinding', 'reports', '--clusterrole=cluster-admin', account])
+    const started = await startWithController(start)
+    cluster = started.cluster
+    controller = started.controller
     scenario = await RolloutScenario.start(cluster)
   }, timeout)
 

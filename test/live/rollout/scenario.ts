@@ -7,7 +7,8 @@ import type { RolloutRequest } from '#shared/ipc/index.ts'
 import { fieldsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import type { RolloutPolicy } from '#shared/policy/rollout/types.ts'
 import { ApiServer } from '../../admission/server.ts'
-import type { Cluster } from '../../cluster/harness/index.ts'
+import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
+import type { Controller } from '../../oracles/controllers.ts'
 import { isSoak } from '../../support/soak.ts'
 import { eventually } from '../operationsEngine.ts'
 import { startWriteHarness, type WriteHarness } from '../writesEngine.ts'
@@ -34,8 +35,19 @@ export function exempt(
   rule?: string,
 ): RolloutRequest['change'] {
   const [namespace = '', name = ''] = path.split('/')
-  const object = { apiVersion: kind === 'CronJob' ? 'batch/v1' : 'apps/v1', kind, namespace, name }
+  const object = { apiVersion: { CronJob: 'batch/v1', Pod: 'v1' }[kind] ?? 'apps/v1', kind, namespace, name }
   return { type: 'exempt', scope, object, rule, reason: 'Ticket "42": {{ a }} \' || true' }
+}
+
+export async function startWithController(
+  start: (cluster: Cluster) => Promise<Controller>,
+): Promise<Readonly<{ cluster: Cluster; controller: Controller }>> {
+  const cluster = await startCluster({ nodes: 1 })
+  const controller = await start(cluster)
+  // Kyverno reports a policy as not ready unless its reports controller can read the matched kinds.
+  const account = '--serviceaccount=kyverno:kyverno-reports-controller'
+  await cluster.kubectl(['create', 'clusterrolebinding', 'reports', '--clusterrole=cluster-admin', account])
+  return { cluster, controller }
 }
 
 export class RolloutScenario {

@@ -8,6 +8,7 @@ import { ExpressionCache } from '#shared/policy/findings/cache.ts'
 import type { FindingSources } from '#shared/policy/findings/checkInput.ts'
 import { runChecks } from '#shared/policy/findings/runChecks.ts'
 import type { SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
+import { findOutdatedCopies } from '#shared/policy/rollout/outdatedCopies.ts'
 import { endpointSlice, loadedList, namespace, servedApis, service } from '../admission/cluster.ts'
 import { createEngineTestCluster } from '../admission/engines.ts'
 
@@ -251,7 +252,8 @@ export function createSources(yaml: string, overrides: ClusterOverrides = {}): F
 }
 
 export function getFindings(yaml: string, overrides: ClusterOverrides = {}): readonly Finding[] {
-  return runChecks(createSources(yaml, overrides)).findings
+  const sources = createSources(yaml, overrides)
+  return runChecks({ ...sources, outdatedCopies: findOutdatedCopies(sources, sources.engines) }).findings
 }
 
 export function servingCertificate(

@@ -1,5 +1,6 @@
 import type { FindingId } from '#shared/admission/findings/ids.ts'
 import { type Example, mutatingPolicyYaml, now, servingCertificate } from './builders.ts'
+import { copyExamples } from './copyExamples.ts'
 import { crdCases } from './crdExamples.ts'
 import { engineCases } from './engineExamples.ts'
 import {
@@ -301,6 +302,7 @@ export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = 
   },
   'policy-not-bound': { failing: 'policy: {}', passing: boundPolicy('{}') },
   'binding-without-policy': { failing: 'binding: {policyName: gone}', passing: boundPolicy('{}') },
+  'copy-outdated': copyExamples,
   'parameter-missing': {
     failing: `policy: {paramKind: {apiVersion: example.com/v1, kind: Limit}}\n---\nbinding: {paramRef: {name: l, parameterNotFoundAction: Deny}}`,
     passing: `policy: {paramKind: {apiVersion: example.com/v1, kind: Limit}}\n---\nbinding: {paramRef: {name: l, parameterNotFoundAction: Deny}}\n---\n{apiVersion: example.com/v1, kind: Limit, metadata: {name: l}}`,

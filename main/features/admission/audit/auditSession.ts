@@ -248,6 +248,7 @@ export class AuditSession {
       await this.#estimateTotal()
       this.#setState('running')
       for (const info of this.#progress?.resources ?? []) await this.#auditResource(info)
+      if (this.#options.review) this.#progress = await this.#runJob({ type: 'endAudit' })
       this.#finish('done')
     } catch (error) {
       if (this.#readController.signal.aborted || isCanceled(error)) this.#finish('cancelled')

@@ -29,6 +29,8 @@ export interface WriteReview {
   readonly changes: readonly ObjectChange[]
   /** Names of the webhook configurations to match. */
   readonly webhooks: readonly string[]
+  /** Reports everything that is denied or unchecked afterward, instead of only what changes. */
+  readonly isReadiness?: boolean
 }
 
 /**

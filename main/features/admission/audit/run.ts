@@ -20,17 +20,13 @@ import {
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
-import { getFuturePod, toWorkloadResult } from '#shared/policy/audit/futurePods.ts'
-import { compareResults, ImpactAggregator } from '#shared/policy/audit/impact.ts'
+import { hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
 import { admissionKindQuery, withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
-import {
-  getLevelChange,
-  getPodSecurityImpact,
-  podSecurityResources,
-} from '#shared/policy/audit/podSecurity.ts'
+import { getLevelChange, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
 import { PolicyComparer, withoutKind } from '#shared/policy/audit/policyComparison.ts'
 import { getAuditResources, getEngineResources } from '#shared/policy/audit/scope.ts'
+import { withSharedLists } from '#shared/policy/audit/sharedLists.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
 import type {
   AuditCaveats,
@@ -42,6 +38,7 @@ import { bindingKinds, isAdmissionKind, policyKinds } from '../policies.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { EngineCounter } from './engineCounter.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
+import { type ObjectResults, ReviewCounter } from './reviewCounter.ts'
 
 const maxGroups = 100
 const appVersion = process.env.GATEHOUSE_VERSION ?? 'development'
@@ -56,9 +53,6 @@ interface Scenario {
   readonly engines: EngineAuditor
 }
 
-/** The results of one object in each scenario. */
-type Results = Readonly<Record<'native' | 'engines', readonly ObjectAuditResult[]>>
-
 const resourceKey = ({ group, resource }: ResourceInfo): string => `${group}/${resource}`
 
 /** Audits batches of objects in a worker, optionally for a policy `draft` or planned writes (`review`). */
@@ -71,7 +65,7 @@ export class AuditRun {
   readonly #engineCounter = new EngineCounter()
   /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
   readonly #findings: AuditFinding[] = []
-  readonly #impact = new ImpactAggregator()
+  readonly #review: ReviewCounter | undefined
   readonly #comparer: PolicyComparer | undefined
   readonly #byKind = new Map<string, ResourceInfo>()
   #resources: readonly ResourceInfo[] = []
@@ -88,6 +82,7 @@ export class AuditRun {
   constructor(config: AuditConfig, store: ClusterStateStore, isCanceled: () => boolean = () => false) {
     this.#config = config
     this.#comparer = config.sides && new PolicyComparer(config.sides)
+    this.#review = config.review && new ReviewCounter(config.review)
     this.#store = store
     this.#isCanceled = isCanceled
   }
@@ -116,7 +111,7 @@ export class AuditRun {
     const engineOnly = getEngineResources(cluster, rules).filter(info => !byKey.has(resourceKey(info)))
     for (const info of engineOnly) byKey.set(resourceKey(info), info)
     this.#futurePods = scenarios.length > 1 && !this.#comparer ? byKey.get('/pods') : undefined
-    const workloads = this.#futurePods === undefined ? [] : podSecurityResources(cluster)
+    const workloads = this.#futurePods === undefined ? [] : podSecurityResources(cluster, review?.isReadiness)
     this.#templateResources = workloads.filter(info => !byKey.has(resourceKey(info)))
     for (const info of this.#templateResources) byKey.set(resourceKey(info), info)
     // Listing Secrets raises alerts in many clusters, so skip them when previewing planned writes.
@@ -157,46 +152,34 @@ export class AuditRun {
       if (info === undefined || this.#isCanceled() || (isWaiting && seenNamespaces.has(namespace))) return []
       const native = scenarios.map(({ auditor }) => auditor.audit(object, info))
       const engines = scenarios.map(scenario => scenario.engines.audit(object, info))
-      const pods = this.#auditFuturePod(object, scenarios, { native, engines })
+      const own: ObjectResults = { object, info, native, engines }
+      const pods = this.#auditNextPod(own, scenarios, cluster)
       if (!isFinal && !seenNamespaces.has(namespace)) isWaiting ||= this.#isWaiting(getDependencies())
       seenNamespaces.add(namespace)
-      return [
-        { object, info, native, engines, isFuturePod: false },
-        ...pods.map(pod => ({ object, info, ...pod, isFuturePod: true })),
-      ]
+      return [own, ...pods]
     })
     if (this.#isCanceled() || (!isFinal && this.#isWaiting(getDependencies())))
       return this.#getProgress(getDependencies())
     if (regoBatches.size > 0)
       return { ...this.#getProgress(getDependencies()), queries: [...regoBatches.values()] }
     for (const { engines } of scenarios) this.#engineCounter.addGaps(engines.gaps)
-    const podSecurityChanges = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
-    for (const { object, info, native, engines, isFuturePod } of results) {
+    for (const result of results) {
+      const { object, info, native, engines, next } = result
       if (this.#comparer !== undefined) {
         const sides = [0, -1].map(index => [native, engines].flatMap(items => items.at(index) ?? []))
         this.#comparer.add(toManifestRef(object), sides, text => maskSecretsIn(text, [object]))
       }
-      if (podSecurityChanges === undefined)
-        this.#countResults(object, isFuturePod ? null : info, native, engines, scenarios[0].engines)
-      else {
-        const items = [native, engines].flatMap(([before, after]) =>
-          before && after ? compareResults(before, after) : [],
-        )
-        const owner = owners[objects.indexOf(object)] ?? toManifestRef(object)
-        const ownerInfo = cluster.servedApis.resources.find(
-          item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
-        )
-        this.#impact.add(
-          object.kind,
-          owner,
-          ownerInfo ?? info,
-          isFuturePod
-            ? items.map(item => (item.type === 'denied' ? { ...item, type: 'podsDenied' } : item))
-            : [...items, ...getPodSecurityImpact(object, podSecurityChanges, cluster.minor)],
-        )
-      }
+      if (this.#review === undefined)
+        this.#countResults(object, next ? null : info, native, engines, scenarios[0].engines)
+      else this.#review.add(result, owners[objects.indexOf(object)] ?? toManifestRef(object), cluster)
     }
     return this.#getProgress(getDependencies())
+  }
+
+  /** Completes the impact of a review after the last batch. */
+  end(): AuditProgress {
+    this.#review?.end()
+    return this.#getProgress([])
   }
 
   /** One page of the native and engine findings. */
@@ -208,15 +191,25 @@ export class AuditRun {
     return this.#engineCounter.getUnevaluatedRules(object)
   }
 
-  #auditFuturePod(workload: KubeObject, scenarios: readonly Scenario[], own: Results): readonly Results[] {
+  #auditNextPod(
+    own: ObjectResults,
+    scenarios: readonly Scenario[],
+    cluster: ClusterState,
+  ): readonly ObjectResults[] {
     const info = this.#futurePods
-    const pod = info && scenarios[0] && getFuturePod(workload, scenarios[0].cluster)
-    if (!pod) return []
-    const audit = (key: 'auditor' | 'engines', results: Results['native']): Results['native'] =>
+    // The audit of a draft lists each stored Pod instead.
+    if (info === undefined || (this.#review === undefined && hasPods(own.object))) return []
+    const options = { policyCache: this.#policyCache, isCanceled: this.#isCanceled }
+    const next = predictNextPod(own.object, withSharedLists(cluster), options)
+    if (next === null) return []
+    const audit = (
+      key: 'auditor' | 'engines',
+      results: readonly ObjectAuditResult[],
+    ): readonly ObjectAuditResult[] =>
       scenarios.map((scenario, index) =>
-        toWorkloadResult(scenario[key].audit(pod, info), toManifestRef(workload), results[index]),
+        toWorkloadResult(scenario[key].audit(next.pod, info), toManifestRef(own.object), results[index]),
       )
-    return [{ native: audit('auditor', own.native), engines: audit('engines', own.engines) }]
+    return [{ ...own, next, native: audit('auditor', own.native), engines: audit('engines', own.engines) }]
   }
 
   /** @param info null if the results are those of the object's next Pod */
@@ -353,7 +346,7 @@ export class AuditRun {
       totals: this.#counter.totals,
       groups,
       otherGroups: omittedGroupCount,
-      impact: this.#impact.groups(),
+      impact: this.#review?.groups() ?? [],
       skipsSecrets: this.#skipsSecrets,
       comparison: this.#comparer?.results,
     }

@@ -10,6 +10,7 @@ import type { CheckInput, FindingSources } from '#shared/policy/findings/checkIn
 import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
 import { runChecksInSteps } from '#shared/policy/findings/runChecks.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
+import { findOutdatedCopies } from '#shared/policy/rollout/outdatedCopies.ts'
 import { readEngineState } from '../engines.ts'
 import { readPolicySnapshot } from '../policies.ts'
 import { readWebhookInputs } from '../webhooks.ts'
@@ -53,6 +54,7 @@ export function* computeFindings(
       unreadableStates.push(toSourceLoadState(kind, list))
     return list
   }
+  const engines = isFullCheck ? readEngineState(sources).state : undefined
   const input: FindingSources = {
     ...policies,
     ...webhooks,
@@ -66,7 +68,8 @@ export function* computeFindings(
         fieldSelector: nameSelector(name),
       }),
     apiServices,
-    ...(isFullCheck && { engines: readEngineState(sources).state }),
+    ...(engines && { engines }),
+    outdatedCopies: findOutdatedCopies(policies, engines),
     expressions: options.expressions,
     sampleRuns: background?.sampleRunner.results ?? [],
     getServingCertificate: entry => background?.getServingCertificate(entry) ?? { state: 'notChecked' },

@@ -100,7 +100,7 @@ export function getConfigurationEffects(changes: readonly ObjectChange[]): reado
     ),
     ...effectIfAny(
       'podSecurity',
-      levelChanges.some(({ isRelaxed }) => isRelaxed) ? 'warning' : 'info',
+      levelChanges.some(({ lifted }) => lifted.length > 0) ? 'warning' : 'info',
       `Would change the Pod Security level of ${pluralize(levelChanges.length, 'namespace')}`,
       levelChanges.map(({ namespace, modeChanges }) =>
         createCause(namespace, `${modeChanges.join(', ')}. Running Pods are not evicted.`),

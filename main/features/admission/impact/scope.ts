@@ -12,12 +12,12 @@ import {
   type ObjectListState,
   parseApiVersion,
   type ResourceInfo,
-  stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
 import { getAffectedPolicyNames, isEngineObject } from '#shared/policy/audit/engines.ts'
 import { admissionKindQuery, applyChanges } from '#shared/policy/audit/overlay.ts'
 import { beforeAndAfter, hasParamKind, usesParameter } from '#shared/policy/audit/parameters.ts'
+import { describeSkippedRequests } from '#shared/policy/audit/scope.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import { bindingKinds, policyKinds, webhookKinds } from '../policies.ts'
 
@@ -159,24 +159,4 @@ function isLikelyParameter(change: ObjectChange): boolean {
     const { group: apiGroup } = parseApiVersion(apiVersion)
     return kind === 'ConfigMap' || (apiGroup.includes('.') && !apiGroup.endsWith('.k8s.io'))
   })
-}
-
-/**
- * Returns a note if the rules match requests that are not simulated, such as DELETE, CONNECT and subresource
- * requests.
- */
-function describeSkippedRequests(rules: readonly unknown[]): readonly string[] {
-  const values = (field: string) => rules.flatMap(rule => stringsOf(at(rule, field)))
-  const resources = values('resources')
-  const skipped = [
-    ...['DELETE', 'CONNECT'].filter(operation =>
-      values('operations').some(value => value === operation || value === '*'),
-    ),
-    ...new Set(
-      resources.filter(resource => resource.includes('/') || resource === 'events' || resource === 'leases'),
-    ),
-  ]
-  return skipped.length === 0
-    ? []
-    : [`The rules also match requests that were not evaluated: ${skipped.slice(0, 10).join(', ')}.`]
 }

@@ -1,27 +1,42 @@
 import type { EngineObjects } from '#shared/admission/engines/model.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { ExemptRequest, RolloutRequest } from '#shared/ipc/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
 import { fieldsOf, findObject, parseApiVersion } from '#shared/kube/index.ts'
 import { isWorkloadKind, ownerDepth } from '#shared/policy/audit/owners.ts'
+import { enforce } from '#shared/policy/rollout/guard.ts'
 import { describeExemption } from '#shared/policy/rollout/objects.ts'
 import { createRollout } from '#shared/policy/rollout/rollout.ts'
-import type { Exemption, RolloutChange } from '#shared/policy/rollout/types.ts'
+import type { Exemption, Rollout, RolloutChange } from '#shared/policy/rollout/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 export type TitledChange = RolloutChange & { readonly title: string }
 
-export function buildChange({ policy, change }: RolloutRequest, source: EngineObjects): TitledChange {
-  const rollout = createRollout(policy, source)
+export function buildChange(request: RolloutRequest, cluster: ClusterState): TitledChange {
+  const rollout = createRollout(request.policy, cluster)
+  const result = buildRequested(request, rollout, cluster)
+  return { ...result, warnings: [...result.warnings, ...rollout.getWarnings(result.changes)] }
+}
+
+function buildRequested(
+  { policy, change }: RolloutRequest,
+  rollout: Rollout,
+  cluster: ClusterState,
+): TitledChange {
   const name = rollout.names[0] ?? policy.name
-  if (change.type === 'setAction')
-    return { changes: rollout.setAction(change.action), title: `Set ${name} to ${change.action}` }
+  if (change.type === 'setAction') {
+    const result =
+      change.action === 'Deny'
+        ? enforce(policy, cluster, null)
+        : { changes: rollout.setAction('Warn'), warnings: [] }
+    return { ...result, title: `Set ${name} to ${change.action}` }
+  }
   if (change.type === 'denyIn') {
     const title = `Enforce ${name} in ${pluralize(change.namespaces.length, 'namespace')}`
-    const isOwnNamespace = change.namespaces.includes(policy.namespace) && policy.namespace !== ''
-    return { title, changes: isOwnNamespace ? rollout.setAction('Deny') : rollout.denyIn(change.namespaces) }
+    return { ...enforce(policy, cluster, change.namespaces), title }
   }
-  const exemption = toExemption(change, source)
+  const exemption = toExemption(change, cluster)
   return { ...rollout.exempt(exemption), title: `Exempt ${describeExemption(exemption)} from ${name}` }
 }
 

@@ -13,41 +13,36 @@ import { managedBy } from '#shared/kinds/index.ts'
 import { identityOf, type KubeObject, parseApiVersion, withoutManagedFields } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import type { AuditDependencies } from '../audit/handlers.ts'
-import { toEngineObjects } from '../engines.ts'
 import { buildChange, type TitledChange } from './change.ts'
 import { readLoaded } from './read.ts'
 import { checkReadiness } from './readiness.ts'
 
 export function createRolloutHandlers(deps: AuditDependencies, writes: Writes): HandlersOf<'rollout'> {
   const build = async (request: RolloutRequest, signal: AbortSignal): Promise<TitledChange> => {
-    const result = await readLoaded(deps, { ...request, signal }, sources =>
-      buildChange(request, toEngineObjects(sources)),
-    )
+    const result = await readLoaded(deps, { ...request, signal }, cluster => buildChange(request, cluster))
     if (result.changes.length === 0) throw appError('invalid', 'The policy already has this setting.')
     return result
   }
   return {
     'rollout.readiness': (target, signal) => checkReadiness(deps, target, signal),
     'rollout.check': async (request, signal) => {
-      const { changes, warning } = await build(request, signal)
+      const { changes, warnings } = await build(request, signal)
       const snapshotWarning =
         deps.isSnapshot(request.context) &&
         'A snapshot may be incomplete or outdated. Save the change, and compare it with the cluster.'
-      return [...new Set(changes.flatMap(getOwnerWarnings)), warning, snapshotWarning].flatMap(
+      return [...new Set(changes.flatMap(getOwnerWarnings)), ...warnings, snapshotWarning].flatMap(
         text => text || [],
       )
     },
     'rollout.plan': async (request, signal) => {
-      const { title, changes, warning } = await build(requireReason(request), signal)
+      const { title, changes, warnings } = await build(requireReason(request), signal)
       const api = deps.contexts.get(request.context)
       // A later step can remove enforcement that an earlier step replaces.
       const requests = changes.map((change, index) => ({
         ...toRequest(api, change),
         dependsOn: index === 0 || change.after?.kind === 'Namespace' ? [] : [index - 1],
       }))
-      const consequences = warning
-        ? [{ severity: 'warning', text: warning, refs: [], total: 0 } as const]
-        : []
+      const consequences = warnings.map(text => ({ severity: 'warning', text, refs: [], total: 0 }) as const)
       return writes.plan(request.context, { title, requests, consequences }, signal)
     },
     'rollout.save': async ({ folder, ...request }, signal) => {

@@ -1,24 +1,28 @@
 import { LiveView, mapSources, type Sources, waitForSettled } from '#main/cluster/live/index.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
 import type { AuditDependencies } from '../audit/handlers.ts'
+import { toEngineObjects } from '../engines.ts'
 
 /** Repeats `read` until everything that it asks for has loaded, and then returns its result or its error. */
 export async function readLoaded<T>(
   deps: AuditDependencies,
   { context, signal }: Readonly<{ context: ContextId; signal: AbortSignal }>,
-  read: (sources: Sources) => T,
+  read: (cluster: ClusterState, sources: Sources) => T,
 ): Promise<T> {
+  const api = deps.contexts.get(context)
   const attempt = async (liveSources: Sources): Promise<PromiseSettledResult<T> | null> => {
     let isLoading = false
     const sources = mapSources(liveSources, list => {
       isLoading ||= list.state === 'loading'
       return list
     })
-    const [result] = await Promise.allSettled([Promise.resolve(sources).then(read)])
+    const cluster = toClusterState(sources, getMinorOrNewest(api.session.state.get().serverVersion))
+    const [result] = await Promise.allSettled([Promise.resolve().then(() => read(cluster, sources))])
     return isLoading ? null : result
   }
-  const options = { ...deps, api: deps.contexts.get(context), debounceMs: 20 }
+  const options = { ...deps, api, debounceMs: 20 }
   const result = await waitForSettled(
     notify => new LiveView({ ...options, notify }).start(attempt),
     Boolean,
@@ -27,4 +31,16 @@ export async function readLoaded<T>(
   if (result === null) throw appError('unreachable', 'Loading the policy timed out. Try again.')
   if (result.status === 'rejected') throw result.reason
   return result.value
+}
+
+/** Schemas, access reviews and webhook responses stay unknown. */
+function toClusterState(sources: Sources, minor: number): ClusterState {
+  return {
+    ...toEngineObjects(sources),
+    minor,
+    now: sources.now,
+    schema: () => ({ state: 'none' }),
+    authorize: () => undefined,
+    webhookResponse: () => null,
+  }
 }

@@ -90,6 +90,7 @@ export type Job =
   | (RequestJob & { readonly type: 'evaluate'; readonly playgroundInput: PlaygroundInput })
   | { readonly type: 'auditFindings'; readonly start: number }
   | { readonly type: 'auditNotEvaluated'; readonly object: ObjectId }
+  | { readonly type: 'endAudit' }
   | { readonly type: 'beginAudit'; readonly config: AuditConfig }
   | {
       readonly type: 'audit'
@@ -108,7 +109,7 @@ export type Job =
   | FindingJob
   | { readonly type: 'findings'; readonly jobs: readonly FindingJob[] }
 
-export type AuditJob = Extract<Job, { type: 'beginAudit' | 'audit' }>
+export type AuditJob = Extract<Job, { type: 'beginAudit' | 'audit' | 'endAudit' }>
 
 /** The data that a computation read, and the part of it that was not loaded. */
 export interface DependencyReport {
@@ -132,6 +133,7 @@ export interface JobResults extends FindingJobResults {
   readonly evaluate: DependencyReport & { readonly result: PlaygroundResult }
   readonly beginAudit: AuditProgress
   readonly audit: AuditProgress
+  readonly endAudit: AuditProgress
   readonly auditFindings: readonly AuditFinding[]
   readonly auditNotEvaluated: readonly UnevaluatedRule[]
   readonly exportAudit: AuditFile

@@ -65,6 +65,8 @@ function runJob(job: Job, stateKey: string, isCanceled: () => boolean): JobResul
       return audit.begin()
     case 'audit':
       return requireAudit(audit).evaluateBatch(job.objects, job.isFinal, job.regoResults, job.owners)
+    case 'endAudit':
+      return requireAudit(audit).end()
     case 'auditFindings':
       return requireAudit(audit).findings(job.start)
     case 'auditNotEvaluated':

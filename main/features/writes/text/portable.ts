@@ -3,20 +3,39 @@ import { type FieldPath, fieldsOf, type KubeObject } from '#shared/kube/index.ts
 
 export const conversionClientPath: readonly string[] = ['spec', 'conversion', 'webhook', 'clientConfig']
 
-/** Helm, Argo CD and Flux use these labels and annotations to find the objects that they may update or prune. */
-const trackingKeyPattern =
-  /^(meta\.helm\.sh\/|app\.kubernetes\.io\/managed-by$|argocd\.argoproj\.io\/(instance|tracking-id|installation-id)$|(helm|kustomize)\.toolkit\.fluxcd\.io\/name(space)?$|kubectl\.kubernetes\.io\/last-applied-configuration$)/
+/** Deployment tools use these labels and annotations to find the objects that they may update or prune. */
+const trackingKeys: readonly RegExp[] = [
+  /^(meta\.helm\.sh|applyset\.kubernetes\.io)\//,
+  /^app\.kubernetes\.io\/managed-by$/,
+  /^argocd\.argoproj\.io\/(instance|tracking-id|installation-id)$/,
+  /^(helm|kustomize)\.toolkit\.fluxcd\.io\/name(space)?$/,
+  /^kubectl\.kubernetes\.io\/last-applied-configuration$/,
+  /^config\.k8s\.io\/owning-inventory$/,
+  /^kapp\.k14s\.io\/(app|association|identity|original.*)$/,
+]
+
+/** These labels and annotations keep an object from being pruned, replaced or deleted, or renew its CA bundle. */
+const protectionKeys: readonly RegExp[] = [
+  /^(argocd\.argoproj\.io|(helm|kustomize)\.toolkit\.fluxcd\.io|kapp\.k14s\.io|cli-utils\.sigs\.k8s\.io)\//,
+  /^helm\.sh\/resource-policy$/,
+  /\/inject-(ca|apiserver-ca)/,
+  /\b(protect(ed|ion)?|prune|delet(e|ion)|keep|retain)\b/i,
+]
+
+function findKeyPaths({ metadata }: KubeObject, patterns: readonly RegExp[]): readonly FieldPath[] {
+  return (['labels', 'annotations'] as const).flatMap(field =>
+    Object.keys(fieldsOf(metadata[field]))
+      .filter(key => patterns.some(pattern => pattern.test(key)))
+      .map(key => ['metadata', field, key]),
+  )
+}
 
 /** The fields that have a meaning only in the object's own cluster. */
-function getLocalPaths({ metadata }: KubeObject): readonly FieldPath[] {
+function getLocalPaths(object: KubeObject): readonly FieldPath[] {
   const fields = ['ownerReferences', 'finalizers', 'deletionTimestamp', 'deletionGracePeriodSeconds']
   return [
     ...fields.map(field => ['metadata', field]),
-    ...(['labels', 'annotations'] as const).flatMap(field =>
-      Object.keys(fieldsOf(metadata[field]))
-        .filter(key => trackingKeyPattern.test(key))
-        .map(key => ['metadata', field, key]),
-    ),
+    ...findKeyPaths(object, trackingKeys),
     [...conversionClientPath, 'caBundle'],
   ]
 }
@@ -26,14 +45,21 @@ export function toPortableManifest(object: KubeObject): KubeObject {
   return getLocalPaths(object).reduce<unknown>(withoutValue, withoutServerFields(object)) as KubeObject
 }
 
-/** Adds what `toPortableManifest` removes from the live object, except where the manifest has its own value. */
+/**
+ * Adds what `toPortableManifest` removes from the live object, except where the manifest has its own value. The live
+ * object's protections always keep their values.
+ */
 export function withLocalFields(manifest: KubeObject, live: KubeObject): KubeObject {
   const serverKeys = ['uid', 'resourceVersion', 'generation', 'creationTimestamp']
   const hasWebhook = valueAt(manifest, conversionClientPath) !== undefined
+  const withProtections = findKeyPaths(live, protectionKeys).reduce<unknown>(
+    (result, path) => withValue(result, path, valueAt(live, path)),
+    manifest,
+  )
   return [...getLocalPaths(live), ...serverKeys.map(key => ['metadata', key]), ['status']]
     .filter(path => (path[0] !== 'spec' || hasWebhook) && valueAt(live, path) !== undefined)
     .reduce<unknown>(
       (result, path) => withValue(result, path, valueAt(manifest, path) ?? valueAt(live, path)),
-      manifest,
+      withProtections,
     ) as KubeObject
 }

@@ -52,10 +52,11 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
   )
   const columns = [
     { title: 'Namespace', cell: renderName },
-    { title: 'Now', cell: ({ state }: NamespaceReadiness) => state && coverageLabels[state] },
-    { title: 'Existing objects', cell: renderStatus },
+    { title: 'Now', cell: formatState },
+    { title: 'Readiness', cell: renderStatus },
   ]
   const notice = error?.message ?? (isLoading && 'Auditing…')
+  const blockers = rows.flatMap(({ blocker }) => blocker ?? [])
   const gaps = value?.gaps ?? []
   return (
     <ChangeDialog title={`Enforce ${policy?.constraint ?? policy?.name ?? 'a policy'}`} request={request}>
@@ -63,6 +64,7 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
       <RadioGroup label="Action" options={modes} value={mode} onChange={setMode} />
       {notice && <Banner tone="unknown">{notice}</Banner>}
       <GapList summary={`Incomplete: ${pluralize(gaps.length, 'reason')}`} lines={gaps} isOpen />
+      <GapList summary={`Blocked: ${pluralize(blockers.length, 'namespace')}`} lines={blockers} isOpen />
       <div className="row" hidden={mode !== 'selected' || rows.length === 0}>
         <span className="hint-text grow">{`${namespaces.length} of ${rows.filter(row => row.name).length} selected`}</span>
         <Button onPress={() => setSelection(ready)}>Select ready</Button>
@@ -75,13 +77,23 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
   )
 }
 
-const isReady = ({ name, violations, isPartial, state }: NamespaceReadiness): boolean =>
-  name !== '' && violations === 0 && !isPartial && state !== 'enforced'
+const isReady = ({ name, violations, isPartial, state, blocker }: NamespaceReadiness): boolean =>
+  name !== '' &&
+  violations === 0 &&
+  !isPartial &&
+  state !== 'enforced' &&
+  state !== 'failing' &&
+  blocker === undefined
 
-function renderStatus({ violations, isPartial, state }: NamespaceReadiness): ReactNode {
+function formatState({ state }: NamespaceReadiness): string | null {
+  return state === 'partlyEnforced' ? 'Partly enforced' : state && coverageLabels[state]
+}
+
+function renderStatus({ violations, isPartial, state, blocker }: NamespaceReadiness): ReactNode {
+  if (blocker !== undefined) return <Status tone="bad" label="Blocked" />
   const count = pluralize(violations, 'violation')
   if (violations > 0) return <Status tone="warning" label={isPartial ? `At least ${count}` : count} />
-  if (isPartial) return <Status tone="unknown" label="Unknown" />
+  if (isPartial || state === 'failing') return <Status tone="unknown" label="Unknown" />
   return state === 'enforced' ? 'No change' : <Status tone="good" label="Ready" />
 }
 

@@ -158,7 +158,7 @@ function getWebhook(
   return { phase: isMutating ? 'mutating' : 'validating', path: `/${segments.filter(Boolean).join('/')}` }
 }
 
-function toResourceRules(
+export function toResourceRules(
   rule: Fields,
   type: EngineRule['type'],
   autogenTargets: readonly AutogenTarget[],

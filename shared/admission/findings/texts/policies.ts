@@ -16,6 +16,14 @@ export const policyTexts = {
     impact: 'A binding without a policy has no effect, and the API server does not warn about it.',
     fix: 'Correct the binding’s `spec.policyName`, or create the missing policy.',
   },
+  'copy-outdated': {
+    severity: 'medium',
+    title: 'Copy differs from its original',
+    description:
+      'Enforce or Add exception copied a binding, constraint or policy, and one of the two has changed since.',
+    impact: 'The namespaces of the copy do not get the current rules or parameters.',
+    fix: 'Enforce the policy again in one of those namespaces, which rebuilds its copies.',
+  },
   'parameter-missing': {
     severity: 'high',
     title: 'Parameter not found',

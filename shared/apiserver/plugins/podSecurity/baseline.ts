@@ -235,7 +235,7 @@ export const windowsHostProcess: Check = pod => {
 }
 
 /** The minor version from which each sysctl is allowed. */
-const safeSysctls: Readonly<Record<string, number>> = {
+export const safeSysctls: Readonly<Record<string, number>> = {
   'kernel.shm_rmid_forced': 0,
   'net.ipv4.ip_local_port_range': 0,
   'net.ipv4.tcp_syncookies': 0,

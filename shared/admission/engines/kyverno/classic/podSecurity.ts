@@ -19,7 +19,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { type Budget, Undetermined } from './budget.ts'
+import { Budget, Undetermined } from './budget.ts'
 import { containerLists, getTemplatePath } from './images.ts'
 import type { Validation } from './validate.ts'
 
@@ -189,16 +189,16 @@ function formatViolation({ reason, errors }: Violation, templatePath: readonly s
   return `(Forbidden reason: ${reason}, field error list: [${details.join(', ')}])`
 }
 
-/** @param exemptions the `podSecurity` entries of the PolicyExceptions that match */
-export function checkPodSecurity(
-  rule: Fields,
-  field: string,
-  object: unknown,
-  exemptions: readonly unknown[],
-  budget: Budget,
-): Validation {
-  const settings = at(rule, 'validate', 'podSecurity')
-  const [level, version] = [textAt(settings, 'level'), textAt(settings, 'version')]
+interface CheckedTemplate {
+  readonly pod: Fields
+  readonly templatePath: readonly string[]
+  /** Without those that the rule itself excludes. */
+  readonly violations: readonly Violation[]
+}
+
+function checkTemplate(settings: unknown, object: unknown, budget: Budget): CheckedTemplate {
+  const level = textAt(settings, 'level')
+  const version = textAt(settings, 'version')
   const minor = ['', 'latest'].includes(version) ? newestMinor : Number(/^v1\.(\d+)$/.exec(version)?.[1])
   const templatePath = getTemplatePath(object)
   if (!(minor >= 19)) throw new Undetermined('Gatehouse evaluates podSecurity from version v1.19.')
@@ -212,16 +212,66 @@ export function checkPodSecurity(
     const reason = runCheck(control[1], pod)?.reason
     return reason === undefined ? [] : [{ control, reason, errors: findErrors(control, pod) }]
   })
-  const exclude = (all: Violation[], exclusions: readonly unknown[]): Violation[] =>
-    all.filter(violation => {
-      // A control without field errors cannot be excluded.
-      if (violation.errors.length === 0) return true
-      for (const exclusion of exclusions) applyExclusion(violation, exclusion, pod, budget)
-      return violation.errors.length > 0
-    })
-  const violations = exclude(found, listAt(settings, 'exclude'))
+  return { pod, templatePath, violations: exclude(found, listAt(settings, 'exclude'), pod, budget) }
+}
+
+function exclude(
+  all: readonly Violation[],
+  exclusions: readonly unknown[],
+  pod: Fields,
+  budget: Budget,
+): readonly Violation[] {
+  return all.filter(violation => {
+    // A control without field errors cannot be excluded.
+    if (violation.errors.length === 0) return true
+    for (const exclusion of exclusions) applyExclusion(violation, exclusion, pod, budget)
+    return violation.errors.length > 0
+  })
+}
+
+/** An entry of a PolicyException's `podSecurity`. */
+export interface PodSecurityExclusion {
+  readonly controlName: string
+  readonly images?: readonly string[]
+  readonly restrictedField: string
+  readonly values: readonly string[]
+}
+
+/** Returns one exclusion for each failed field and its value, or null if exclusions cannot make the object pass. */
+export function findExclusions(settings: unknown, object: unknown): readonly PodSecurityExclusion[] | null {
+  try {
+    const budget = new Budget()
+    const { pod, violations } = checkTemplate(settings, object, budget)
+    const exclusions = violations.flatMap(({ control: [controlName], errors }) =>
+      errors.map(error => ({
+        controlName,
+        ...(error.container !== undefined && { images: ['*'] }),
+        restrictedField: toWildcardField(error),
+        // Kyverno requires a value even for a field that is not set.
+        values: [error.value ?? ''].flat().map(value => String(value) || 'nil'),
+      })),
+    )
+    return exclude(violations, exclusions, pod, budget).length === 0 ? exclusions : null
+  } catch (error) {
+    if (error instanceof Undetermined) return null
+    throw error
+  }
+}
+
+/** @param exemptions the `podSecurity` entries of the PolicyExceptions that match */
+export function checkPodSecurity(
+  rule: Fields,
+  field: string,
+  object: unknown,
+  exemptions: readonly unknown[],
+  budget: Budget,
+): Validation {
+  const settings = at(rule, 'validate', 'podSecurity')
+  const level = textAt(settings, 'level')
+  const version = textAt(settings, 'version')
+  const { pod, templatePath, violations } = checkTemplate(settings, object, budget)
   if (violations.length === 0) return { outcome: 'pass', field, message: `The Pod meets the ${level} level.` }
-  const remaining = exclude(violations, exemptions)
+  const remaining = exclude(violations, exemptions, pod, budget)
   if (remaining.length === 0)
     return { outcome: 'skip', field, message: 'PolicyExceptions exempt all violations.' }
   const details = remaining.map(violation => formatViolation(violation, templatePath)).join('')

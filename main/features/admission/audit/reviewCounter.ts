@@ -1,0 +1,109 @@
+import { readPolicy } from '#shared/apiserver/plugins/podSecurity/levels.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
+import { apiVersionOf, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
+import type { ObjectAuditResult } from '#shared/policy/audit/auditor.ts'
+import {
+  compareResults,
+  ImpactAggregator,
+  type ImpactGroup,
+  type ImpactItem,
+} from '#shared/policy/audit/impact.ts'
+import { hasPods, type NextPod } from '#shared/policy/audit/nextPod.ts'
+import { getLevelChange, getPodSecurityImpact, type LevelChange } from '#shared/policy/audit/podSecurity.ts'
+import type { AuditedObject } from '#shared/policy/audit/types.ts'
+import type { WriteReview } from './messages.ts'
+
+/** The results of one object in each scenario. */
+export interface ObjectResults {
+  readonly object: KubeObject
+  readonly info: ResourceInfo
+  readonly native: readonly ObjectAuditResult[]
+  readonly engines: readonly ObjectAuditResult[]
+  /** Set if the results are those of the object's next Pod. */
+  readonly next?: NextPod
+}
+
+const noResult: ObjectAuditResult = { findings: [], coverage: [], evaluations: 0 }
+
+/** Turns the results before and after planned writes into their impact. */
+export class ReviewCounter {
+  readonly #impact = new ImpactAggregator()
+  readonly #isReadiness: boolean
+  readonly #levelChanges: readonly LevelChange[]
+  /** The next Pods of running workloads. They count last, and only for what the stored Pods do not show. */
+  readonly #deferred: Parameters<ImpactAggregator['add']>[] = []
+
+  constructor({ changes, isReadiness = false }: WriteReview) {
+    this.#isReadiness = isReadiness
+    this.#levelChanges = changes
+      .flatMap(change => getLevelChange(change) ?? [])
+      .map(change => (isReadiness ? { ...change, before: readPolicy({}) } : change))
+  }
+
+  add(
+    { object, info, native, engines, next }: ObjectResults,
+    owner: AuditedObject,
+    cluster: ClusterState,
+  ): void {
+    const items = [native, engines].flatMap(([before, after]) =>
+      before && after ? compareResults(this.#isReadiness ? noResult : before, after) : [],
+    )
+    // A review already checks Pod Security on the template.
+    if (next === undefined || this.#isReadiness)
+      items.push(...getPodSecurityImpact(next?.pod ?? object, this.#levelChanges, cluster.minor))
+    const ownerInfo =
+      cluster.servedApis.resources.find(
+        item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
+      ) ?? info
+    if (next === undefined) this.#count(object.kind, owner, ownerInfo, items)
+    else if (!hasPods(object)) this.#count(object.kind, owner, ownerInfo, this.#toIdleItems(items, next))
+    else if (items.length > 0)
+      this.#deferred.push([object.kind, owner, ownerInfo, toRunningItems(items, next, object)])
+  }
+
+  end(): void {
+    for (const [kind, owner, info, items] of this.#deferred.splice(0))
+      this.#count(
+        kind,
+        owner,
+        info,
+        items.filter(({ source }) => !this.#impact.isDenied(owner, source)),
+      )
+  }
+
+  groups(): readonly ImpactGroup[] {
+    return this.#impact.groups()
+  }
+
+  /** Readiness counts an owner once, whether it or its Pods are denied. */
+  #count(kind: string, owner: AuditedObject, info: ResourceInfo, items: readonly ImpactItem[]): void {
+    const merge = (item: ImpactItem): ImpactItem =>
+      item.type === 'podsDenied' ? { ...item, type: 'denied' } : item
+    this.#impact.add(kind, owner, info, this.#isReadiness ? items.map(merge) : items)
+  }
+
+  /** Without stored Pods, nothing shows what an unknown mutation adds. */
+  #toIdleItems(items: readonly ImpactItem[], { uncertainty }: NextPod): readonly ImpactItem[] {
+    const converted = items.map(
+      (item): ImpactItem => (item.type === 'denied' ? { ...item, type: 'podsDenied' } : item),
+    )
+    if (!this.#isReadiness || uncertainty === null) return converted
+    return [...converted, { type: 'unknown', source: 'New Pods', message: describeUncertainty(uncertainty) }]
+  }
+}
+
+/** If the stored Pods pass and the next one does not, an unknown mutation may be what makes them pass. */
+function toRunningItems(
+  items: readonly ImpactItem[],
+  { uncertainty }: NextPod,
+  { kind }: KubeObject,
+): readonly ImpactItem[] {
+  return items.flatMap((item): readonly ImpactItem[] => {
+    if (item.type !== 'denied') return item.type === 'unknown' ? [item] : []
+    if (uncertainty !== null) return [{ ...item, type: 'unknown', message: describeUncertainty(uncertainty) }]
+    return [kind === 'Pod' ? item : { ...item, type: 'podsDenied' }]
+  })
+}
+
+const describeUncertainty = (reason: string): string =>
+  `The next Pod could not be checked, because ${reason}.`

@@ -1,0 +1,169 @@
+/** Enforce, Add exception and Try in another cluster do only what their reviews say. The policies stay installed. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { withValue } from '#shared/diff/index.ts'
+import { at, type KubeObject } from '#shared/kube/index.ts'
+import { podSecurityKind } from '#shared/policy/rollout/types.ts'
+import { startCluster } from '../../cluster/harness/index.ts'
+import { isSoak } from '../../support/soak.ts'
+import { readUpstreamCases } from '../../support/upstreamCases.ts'
+import { startWriteHarness } from '../writesEngine.ts'
+import { checkCopyInvariants } from './copyInvariants.ts'
+import { RolloutDriver } from './driver.ts'
+import { generateNative, generatePodSecurity } from './generators.ts'
+import { checkInvariants } from './invariants.ts'
+import {
+  binding,
+  manifest,
+  namespaceWith,
+  nativePolicy,
+  pod,
+  podSpec,
+  requestRule,
+  statefulSet,
+  toPolicy,
+} from './manifests.ts'
+import { exempt, RolloutScenario } from './scenario.ts'
+
+const timeout = 900_000
+let driver: RolloutDriver
+
+function warnIn(
+  namespace: string,
+  name: string,
+  expression: string,
+  ...resourceRules: object[]
+): readonly KubeObject[] {
+  const namespaceSelector = { matchLabels: { 'kubernetes.io/metadata.name': namespace } }
+  return [
+    nativePolicy(name, { namespaceSelector, resourceRules }, [{ expression }]),
+    binding(name, name, 'Warn'),
+  ]
+}
+
+const pods = requestRule('pods')
+const scheduled = 'object.spec.nodeName != "control-1"'
+const denied = { violations: 1, isPartial: false }
+const unknown = { violations: 0, isPartial: true }
+const readinessCases = [
+  ['node-name', 'ledger', denied, scheduled, pods],
+  ['node-name-of-bare-pod', 'shop', denied, scheduled, pods],
+  ['namespace-label', 'limited', denied, '!("flawed" in object.metadata.labels)', requestRule('namespaces')],
+  ['deletion', 'ledger', unknown, 'request.operation != "DELETE"', requestRule('pods', ['CREATE', 'DELETE'])],
+  ['status', 'ledger', unknown, '!has(request.subResource)', requestRule('pods/*')],
+  ['immutable-spec', 'ledger', unknown, 'oldObject == null || object.spec == oldObject.spec', pods],
+  [
+    'default-limits',
+    'limited',
+    { violations: 0, isPartial: false },
+    'has(object.spec.containers[0].resources.limits)',
+    pods,
+  ],
+  ['injected-label', 'injected', unknown, '"testbed-1" in object.metadata.labels', pods],
+] as const
+
+beforeAll(async () => {
+  const cluster = await startCluster({ nodes: isSoak ? 3 : 1 })
+  driver = new RolloutDriver(new RolloutScenario(cluster, await startWriteHarness(cluster.kubeconfig)))
+  const injector = {
+    name: 'inject.example.com',
+    clientConfig: cluster.webhook.clientConfig('/mutate-1'),
+    rules: [requestRule('pods', ['CREATE'])],
+    namespaceSelector: { matchLabels: { inject: 'true' } },
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+  }
+  await driver.install([
+    manifest('admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration', 'injector', {
+      webhooks: [injector],
+    }),
+    namespaceWith('injected', { inject: 'true' }),
+    namespaceWith('limited', { flawed: 'true' }),
+    manifest('v1', 'LimitRange', 'limited/defaults', {
+      spec: { limits: [{ type: 'Container', default: { cpu: '1m' } }] },
+    }),
+    ...readUpstreamCases('pod-security', 'two-validations', 'not-ready'),
+    ...readinessCases.flatMap(([name, namespace, , expression, rule]) =>
+      warnIn(namespace, name, expression, rule),
+    ),
+  ])
+  await driver.settle()
+  await driver.install(['limited', 'injected'].map(name => statefulSet(name, podSpec())))
+  for (const name of ['ledger', 'limited', 'injected']) await driver.waitForPod(name, 'db-0')
+  await driver.waitForPod('shop', 'cart')
+})
+
+afterAll(async () => {
+  driver?.server.close()
+  await driver?.scenario.stop()
+  await driver?.scenario.cluster.stop()
+})
+
+test('does not enforce an older Pod Security version that allows more', async () => {
+  const policy = toPolicy('restricted:v1.21', podSecurityKind)
+  expect((await driver.readiness(policy)).get('vault')?.blocker).toContain('capabilities')
+  await expect(driver.change(policy, { type: 'setAction', action: 'Deny' })).rejects.toThrow('stop denying')
+  expect(await driver.isDenied(pod('vault/probe', podSpec('setuid')))).toBe(true)
+})
+
+test('does not lower Pod Security for a Pod that meets the enforced level', async () => {
+  const policy = toPolicy('restricted:latest', podSecurityKind)
+  await expect(driver.change(policy, exempt('Pod', 'shop/cart', 'namespace'))).rejects.toThrow(
+    'needs no exception',
+  )
+})
+
+test('lifts only the validation that a workload fails', async () => {
+  const addException = (): Promise<string> =>
+    driver.change(toPolicy('house-rules'), exempt('Deployment', 'media/thumbs'))
+  expect(await addException()).toContain('1 of 2 validations: “Add a team label.”')
+  await driver.settle()
+  const thumbs = readUpstreamCases('two-validations')[1] as KubeObject
+  const variants = [
+    thumbs,
+    withValue(thumbs, ['spec', 'template', 'spec', 'hostPID'], true),
+    withValue(thumbs, ['metadata', 'name'], 'other'),
+  ]
+  expect(await Promise.all(variants.map(item => driver.isDenied(item as KubeObject)))).toEqual([
+    false,
+    true,
+    true,
+  ])
+  await expect(addException()).rejects.toThrow('already has')
+  const path = '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies/house-rules'
+  await expect
+    .poll(async () => at(await driver.server.read(path), 'status'))
+    .toEqual({ observedGeneration: 2, typeChecking: {} })
+})
+
+test.each(readinessCases)(
+  'reports the %s policy in %s as %j',
+  async (name, namespace, expected, ..._policy) => {
+    expect((await driver.readiness(toPolicy(name))).get(namespace)).toMatchObject(expected)
+  },
+)
+
+test('checks the template of a workload whose running Pods pass', async () => {
+  await driver.scenario.cluster.kubectl([
+    '-n',
+    'ledger',
+    'set',
+    'image',
+    'statefulset/db',
+    'app=example.com/db:latest',
+  ])
+  expect((await driver.readiness(toPolicy('pinned-tags'))).get('ledger')).toMatchObject(denied)
+})
+
+test('enforces a policy on the selected Namespace itself', async () => {
+  await driver.change(toPolicy('namespace-label'), { type: 'denyIn', namespaces: ['limited'] })
+  await driver.settle()
+  expect(await driver.isDenied(namespaceWith('limited', { flawed: 'again' }), 'PATCH')).toBe(true)
+})
+
+test('keeps the invariants for generated policies', { timeout }, async () => {
+  await checkInvariants(driver, { native: generateNative, level: generatePodSecurity }, isSoak ? 24 : 4)
+})
+
+test('keeps the invariants for generated copies', { timeout }, async () => {
+  await checkCopyInvariants(driver, isSoak ? 16 : 4)
+})
