@@ -28,6 +28,7 @@ test('saves an exception from a snapshot, and warns that the snapshot may be out
     const request = { context: api.context, policy: nativeCase.policy, change }
     const { signal } = new AbortController()
     expect(await engine.handlers['rollout.check'](request, signal)).toEqual([
+      expect.stringContaining('lifts the whole policy'),
       expect.stringContaining('snapshot'),
     ])
     const { path } = await engine.handlers['rollout.save']({ ...request, folder }, signal)

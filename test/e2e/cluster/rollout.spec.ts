@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { deployment, namespaces, nativeCase, scopeLabel, workloads } from '../../live/rollout/objects.ts'
+import { readUpstreamCases } from '../../support/upstreamCases.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
 import { tracePath } from '../trace.ts'
@@ -18,7 +19,9 @@ test.beforeAll(async () => {
     metadata: { name, labels: { [scopeLabel]: 'true' } },
   }))
   await cluster.apply(
-    [...objects, ...workloads, ...nativeCase.objects].map(item => JSON.stringify(item)).join('\n'),
+    [...objects, ...workloads, ...nativeCase.objects, ...readUpstreamCases('pod-security').slice(-1)]
+      .map(item => JSON.stringify(item))
+      .join('\n'),
   )
   await cluster.kubectl([
     'annotate',
@@ -52,6 +55,17 @@ test('enforces a policy and exempts a workload, each with a command and a form',
     .dblclick()
   await expect(page).toHaveURL(/\/overview$/)
 
+  await test.step('does not offer to lower Pod Security', async () => {
+    await runCommand(page, 'enforce')
+    await page.getByRole('button', { name: /^Policy/ }).click()
+    await page.getByRole('option', { name: /restricted:v1.21/ }).click()
+    const form = page.getByRole('dialog', { name: 'Enforce restricted:v1.21' })
+    await expect(form.getByRole('row', { name: /vault/ })).toContainText('Blocked')
+    await expect(form).toContainText('would stop denying')
+    await expect(form.getByRole('button', { name: 'Review…' })).toBeDisabled()
+    await form.getByRole('button', { name: 'Cancel' }).click()
+  })
+
   await test.step('moves a policy from Warn to Deny in one namespace', async () => {
     await runCommand(page, 'enforce')
     await page.getByRole('button', { name: /^Policy/ }).click()
@@ -72,6 +86,7 @@ test('enforces a policy and exempts a workload, each with a command and a form',
     await page.getByRole('option', { name: 'Deployment ro-a/web · no-legacy' }).click()
     const form = page.getByRole('dialog', { name: 'Add exception to no-legacy' })
     await expect(form).toContainText('Managed by Helm release guardrails')
+    await expect(form).toContainText('The exception lifts the whole policy')
     await form.getByRole('button', { name: 'Review…' }).click()
     await expect(form.getByRole('alert')).toHaveText('Enter a reason for the exception.')
     await form.getByRole('textbox', { name: 'Reason' }).fill('Migrates in March')

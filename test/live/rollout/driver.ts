@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import { waitUntilReady } from '#main/cli/ready.ts'
 import type { NamespaceReadiness, Plan, RolloutRequest } from '#shared/ipc/index.ts'
 import { guessResourceName, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
@@ -51,15 +51,13 @@ export class RolloutDriver {
       binding(name, name, 'Deny'),
     ]
     for (const body of objects) await this.server.call('POST', collectionOf(body), { body })
-    await expect
-      .poll(() => this.isDenied(manifest('v1', 'ConfigMap', `default/${name}`)), { timeout })
-      .toBe(true)
+    await vi.waitUntil(() => this.isDenied(manifest('v1', 'ConfigMap', `default/${name}`)), { timeout })
     for (const object of objects) await this.server.call('DELETE', `${collectionOf(object)}/${name}`)
   }
 
   async waitForPod(namespace: string, name: string): Promise<void> {
     const read = (): Promise<unknown> => this.server.read(`/api/v1/namespaces/${namespace}/pods/${name}`)
-    await expect.poll(async () => textAt(await read(), 'spec', 'nodeName'), { timeout }).not.toBe('')
+    await vi.waitUntil(async () => textAt(await read(), 'spec', 'nodeName'), { timeout })
   }
 
   /** @throws if the dry run fails for a reason other than a policy */

@@ -1,6 +1,6 @@
 /** Applies Enforce and Add exception, and compares each review's impact with dry runs on the API server. */
 import { setTimeout } from 'node:timers/promises'
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { withoutValue } from '#shared/diff/index.ts'
 import type { RolloutRequest } from '#shared/ipc/index.ts'
@@ -88,9 +88,10 @@ export class RolloutScenario {
   async install({ objects }: Pick<RolloutCase, 'objects'>): Promise<void> {
     const apply = () =>
       this.cluster.kubectl(['apply', '--server-side', '-f', '-'], { input: toText(objects) })
-    await expect
-      .poll(async () => (await apply()).stderr.replace(/^Warning:.*\n/gm, ''), { timeout, interval: 1000 })
-      .toBe('')
+    await vi.waitFor(async () => expect((await apply()).stderr.replace(/^Warning:.*\n/gm, '')).toBe(''), {
+      timeout,
+      interval: 1000,
+    })
     await this.harness.engine.contexts.get(this.harness.context).refreshDiscovery()
   }
 
