@@ -105,7 +105,7 @@ async function tryChange(
   } catch (error) {
     if (!isAppError(error)) throw error
     expect(error.message, policy.name).toMatch(
-      policy.kind === podSecurityKind ? /already has|stop denying|needs no exception/ : /already has/,
+      policy.kind === podSecurityKind ? /already has|Cannot enforce|needs no exception/ : /already has/,
     )
     return null
   }
