@@ -33,7 +33,7 @@ export function exemptFromNative(
     return {
       changes: toChanges(policy, withReason(excludeFromPolicy(policy, exemption), exemption)),
       warnings: [
-        `The exception lifts the whole policy, including validations that are added later: ${describeValidations(validations)}`,
+        `The exception lifts the whole policy, including future validations. The current ones are ${describeValidations(validations)}`,
       ],
     }
   const declared = addItem(policy, ['spec', 'variables'], { name, expression: toCelCondition(exemption) })

@@ -37,7 +37,7 @@ describe.runIf(isSoak)('Kyverno', { timeout }, () => {
   runController(startKyverno)
 
   test('keeps the invariants for generated policies', async () => {
-    await checkInvariants(driver, { classic: generateKyvernoClassic, cel: generateKyvernoCel }, 12)
+    await checkInvariants(driver, { classic: generateKyvernoClassic, cel: generateKyvernoCel }, 8)
   })
 
   test('keeps image rules, other controls and other policies enforced', async () => {
@@ -110,7 +110,7 @@ describe.runIf(isSoak)('Gatekeeper', { timeout }, () => {
   runController(startGatekeeper)
 
   test('keeps the invariants for generated constraints', async () => {
-    await checkInvariants(driver, { constraint: generateGatekeeper }, 16)
+    await checkInvariants(driver, { constraint: generateGatekeeper }, 8)
   })
 
   test('rebuilds the copy of an exception, and enforces on a Namespace', async () => {

@@ -40,7 +40,7 @@ type Step = (
 const liftedPatterns: Readonly<Record<Exclude<Probe['request'], 'next' | 'delete'>, RegExp>> = {
   hostIPC: /hostIPC|host namespaces/,
   hostPID: /hostPID|host namespaces/,
-  setuid: /capabilities other than/,
+  setuid: / default capabilities/,
   root: /running as root/,
   probeHost: /probes/,
   sysctl: /tcp_keepalive_time/,

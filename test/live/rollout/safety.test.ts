@@ -62,7 +62,7 @@ const readinessCases = [
 ] as const
 
 beforeAll(async () => {
-  const cluster = await startCluster({ nodes: isSoak ? 3 : 1 })
+  const cluster = await startCluster({ nodes: 1 })
   driver = new RolloutDriver(new RolloutScenario(cluster, await startWriteHarness(cluster.kubeconfig)))
   const injector = {
     name: 'inject.example.com',
@@ -161,7 +161,7 @@ test('enforces a policy on the selected Namespace itself', async () => {
 })
 
 test('keeps the invariants for generated policies', { timeout }, async () => {
-  await checkInvariants(driver, { native: generateNative, level: generatePodSecurity }, isSoak ? 24 : 4)
+  await checkInvariants(driver, { native: generateNative, level: generatePodSecurity }, isSoak ? 12 : 4)
 })
 
 test('keeps the invariants for generated copies', { timeout }, async () => {

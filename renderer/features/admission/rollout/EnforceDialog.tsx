@@ -56,7 +56,6 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
     { title: 'Readiness', cell: renderStatus },
   ]
   const notice = error?.message ?? (isLoading && 'Auditing…')
-  const blockers = rows.flatMap(({ blocker }) => blocker ?? [])
   const gaps = value?.gaps ?? []
   return (
     <ChangeDialog title={`Enforce ${policy?.constraint ?? policy?.name ?? 'a policy'}`} request={request}>
@@ -64,7 +63,6 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
       <RadioGroup label="Action" options={modes} value={mode} onChange={setMode} />
       {notice && <Banner tone="unknown">{notice}</Banner>}
       <GapList summary={`Incomplete: ${pluralize(gaps.length, 'reason')}`} lines={gaps} isOpen />
-      <GapList summary={`Blocked: ${pluralize(blockers.length, 'namespace')}`} lines={blockers} isOpen />
       <div className="row" hidden={mode !== 'selected' || rows.length === 0}>
         <span className="hint-text grow">{`${namespaces.length} of ${rows.filter(row => row.name).length} selected`}</span>
         <Button onPress={() => setSelection(ready)}>Select ready</Button>
@@ -90,7 +88,13 @@ function formatState({ state }: NamespaceReadiness): string | null {
 }
 
 function renderStatus({ violations, isPartial, state, blocker }: NamespaceReadiness): ReactNode {
-  if (blocker !== undefined) return <Status tone="bad" label="Blocked" />
+  if (blocker !== undefined)
+    return (
+      <>
+        <Status tone="bad" label="Blocked" />
+        <div className="hint-text">{blocker}</div>
+      </>
+    )
   const count = pluralize(violations, 'violation')
   if (violations > 0) return <Status tone="warning" label={isPartial ? `At least ${count}` : count} />
   if (isPartial || state === 'failing') return <Status tone="unknown" label="Unknown" />
