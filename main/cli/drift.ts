@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import { waitForSettled } from '#main/cluster/live/index.ts'
-import { formatDrift, listIncomplete } from '#shared/drift/export.ts'
+import { formatDrift, getFinalHeadline, listIncomplete } from '#shared/drift/export.ts'
 import { describeCell, hasDifference, isDrift, summarizeDrift } from '#shared/drift/table.ts'
 import type { DriftItem, DriftMatrix } from '#shared/drift/types.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
@@ -45,7 +45,8 @@ async function printDrift(
   const isUnique = (name: string): boolean => entries.filter(entry => entry.name === name).length === 1
   const names = new Map(entries.map(({ id, name }) => [id, isUnique(name) ? name : `${name} (${id})`]))
   const [reference = '', ...others] = names.values()
-  const { headline, tone } = summarizeDrift(matrix)
+  const { tone } = summarizeDrift(matrix)
+  const headline = getFinalHeadline(matrix, names)
   const incomplete = listIncomplete(matrix, names)
   if (output === 'json') {
     const items = matrix.items.map(item => itemToJson(item, others))

@@ -1,5 +1,7 @@
 /** Compares one row of the matrix between the reference and another cluster. */
+
 import { getOrCreate } from '#shared/async/index.ts'
+import { compareCallOrder } from './callOrder.ts'
 import { compareCoverage } from './coverage.ts'
 import { describeAbsence, describeParts } from './describe.ts'
 import { type ClusterPair, namespaceKind, type Profile } from './profile.ts'
@@ -76,6 +78,7 @@ function compareSubjects(pair: ClusterPair, subjects: Pair<Subject>): Comparison
   const differences = [
     ...describeParts(expected.part, actual.part, pair.referenceName),
     ...compareAggregation(pair, subjects),
+    ...compareCallOrder(subjects, pair.referenceName),
   ]
   const gaps: string[] = []
   for (const role of relatedRoles) {

@@ -1,3 +1,4 @@
+import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { csvLine } from '#shared/printing/csv.ts'
 import { escapeMarkdown, markdownTable } from '#shared/printing/markdown.ts'
@@ -7,11 +8,22 @@ import type { DriftMatrix } from './types.ts'
 type Names = ReadonlyMap<ContextId, string>
 
 /** One line for each thing that could not be read, with the name of its cluster. */
-export function listIncomplete({ incomplete, isLoading }: DriftMatrix, names: Names): readonly string[] {
-  return [
-    ...incomplete.map(({ context, message }) => `${names.get(context) ?? context}: ${message}`),
-    ...(isLoading ? ['Some objects did not finish loading.'] : []),
-  ]
+export function listIncomplete({ incomplete, pending }: DriftMatrix, names: Names): readonly string[] {
+  const timeouts = pending.map(({ context, kinds }) => ({
+    context,
+    message: kinds.length === 0 ? 'Timed out connecting.' : `Timed out loading ${kinds.join(', ')}.`,
+  }))
+  return [...incomplete, ...timeouts].map(
+    ({ context, message }) => `${names.get(context) ?? context}: ${message}`,
+  )
+}
+
+/** The headline of output that is not updated again, for which loading has timed out. */
+export function getFinalHeadline(matrix: DriftMatrix, names: Names): string {
+  if (!matrix.isLoading) return summarizeDrift(matrix).headline
+  const clusters = formatNameList(matrix.pending.map(({ context }) => names.get(context) ?? context))
+  const kinds = formatNameList([...new Set(matrix.pending.flatMap(item => item.kinds))])
+  return `Incomplete: timed out loading ${kinds || 'objects'} from ${clusters}`
 }
 
 /** @param names starts with the reference */
@@ -36,7 +48,7 @@ export function formatDrift(
   const [reference = ''] = names.values()
   return [
     `# Drift from ${escapeMarkdown(reference)}\n`,
-    `${summarizeDrift(matrix).headline}. Compared at ${new Date(now).toISOString()}.\n`,
+    `${getFinalHeadline(matrix, names)}. Compared at ${new Date(now).toISOString()}.\n`,
     ...(matrix.items.length > 0 ? [markdownTable(table)] : []),
     ...(incomplete.length > 0
       ? ['## Incomplete\n', incomplete.map(line => `- ${escapeMarkdown(line)}\n`).join('')]

@@ -266,3 +266,80 @@ it('keeps cluster content as text in exports, and lists what could not be read',
   expect(markdown).toContain('- prod: Forbidden.')
   expect(markdown).not.toMatch(/<img>|\[a\]|1\|/)
 })
+
+it('names the cluster and the kind that did not finish loading', () => {
+  const stalled = toColumn('prod', native, { lists: { ClusterRole: { state: 'loading' } } })
+  const markdown = formatDrift(toMatrix(toColumn('staging', native), stalled), new Map(), 'markdown', 0)
+  expect(markdown).toContain('Incomplete: timed out loading ClusterRole from prod.')
+  expect(markdown).toContain('- prod: Timed out loading ClusterRole.')
+})
+
+describe('webhook order', () => {
+  const webhooks = ['a', 'b'].map(name => ({ name, admissionReviewVersions: ['v1', 'v1beta1', 'v9'] }))
+  const configuration = (phase: string): Edits => ({
+    hooks: create('admissionregistration.k8s.io/v1', `${phase}WebhookConfiguration`, 'hooks', { webhooks }),
+  })
+
+  it.each([
+    ['Mutating', ['hooks: different order of webhooks']],
+    ['Validating', []],
+  ])('of %s webhooks gives %j', (phase, expected) => {
+    expect(compare(configuration(phase), { 'hooks webhooks': webhooks.toReversed() })).toEqual(expected)
+  })
+
+  it.each([
+    [['v1beta1', 'v1', 'v9'], ['hooks: a: AdmissionReview v1beta1 here, v1 in staging']],
+    [['v9', 'v1', 'v1beta1'], []],
+  ])('with the review versions %j gives %j', (versions, expected) => {
+    expect(
+      compare(configuration('Validating'), { 'hooks webhooks 0 admissionReviewVersions': versions }),
+    ).toEqual(expected)
+  })
+})
+
+describe('data that policies read', () => {
+  it('includes SyncSets', () => {
+    const gvks = ['Pod', 'Service'].map(kind => ({ version: 'v1', kind }))
+    const objects = {
+      ...gatekeeper,
+      sync: create('syncset.gatekeeper.sh/v1alpha1', 'SyncSet', 'core', { spec: { gvks } }),
+    }
+    expect(compare(objects, { sync: undefined })).toEqual(['core: Missing'])
+    expect(compare(objects, { 'sync spec gvks': gvks.toReversed() })).toEqual([])
+    expect(compare(objects, {}, { lists: { SyncSet: forbidden } })).toEqual(['core: Unknown: Forbidden.'])
+  })
+
+  const context = [
+    { name: 'cfg', configMap: { name: 'release', namespace: 'default' } },
+    { name: 'alias', variable: { jmesPath: 'cfg' } },
+  ]
+  const classicPolicy = (key: string): object =>
+    create('kyverno.io/v1', 'ClusterPolicy', 'freeze', {
+      spec: { rules: [{ name: 'freeze', context, validate: { deny: { conditions: [{ key }] } } }] },
+    })
+  const lookup = `resource.get('v1', "configmaps", 'default', 'release')`
+  const celPolicy = (expression: string): object =>
+    create('policies.kyverno.io/v1', 'ValidatingPolicy', 'freeze', {
+      spec: { variables: [{ name: 'cfg', expression: lookup }], validations: [{ expression }] },
+    })
+
+  it.each([
+    ['{{ cfg.metadata.labels.state }}', true, classicPolicy],
+    ['{{ alias.metadata.labels.state }}', true, classicPolicy],
+    ['{{ cfg.data.state }} {{ request.object.metadata.name }}', false, classicPolicy],
+    [`has(${lookup}.metadata.labels.state)`, true, celPolicy],
+    ['has(variables.cfg.metadata.labels.state)', true, celPolicy],
+    ['variables.cfg.data.state == object.metadata.name', false, celPolicy],
+  ])('for %s includes the labels of the ConfigMap: %s', (expression, isCompared, toPolicy) => {
+    const release = create(
+      'v1',
+      'ConfigMap',
+      'release',
+      {},
+      { namespace: 'default', labels: { state: 'open' } },
+    )
+    expect(
+      compare({ policy: toPolicy(expression), release }, { 'release metadata labels state': 'closed' }),
+    ).toEqual(isCompared ? ['freeze: parameter default/release: state closed here, open in staging'] : [])
+  })
+})

@@ -45,7 +45,10 @@ export function* buildMatrix(
       ? { compare: getRowComparer(reference.profile, profile, reference.name), expected: new Set(expected) }
       : [],
   )
-  const isLoading = columns.some(({ profile }) => profile.isLoading)
+  const pending = columns.flatMap(({ context, profile }) =>
+    profile.isLoading ? { context, kinds: profile.loadingKinds } : [],
+  )
+  const isLoading = pending.length > 0
   const items: DriftItem[] = []
   let sameCount = 0
   for (const [id, subject] of rows) {
@@ -68,7 +71,7 @@ export function* buildMatrix(
       compareNames(a.object.name, b.object.name) ||
       compareNames(a.id, b.id),
   )
-  return { isLoading, items, sameCount, incomplete: listGaps(columns, isLoading ? [] : items) }
+  return { isLoading, pending, items, sameCount, incomplete: listGaps(columns, isLoading ? [] : items) }
 }
 
 /** What each cluster could not read, followed by any other reason for an unknown cell. */

@@ -12,14 +12,14 @@ import {
 } from '#shared/kube/index.ts'
 import { toSet } from './part.ts'
 
-/** Lists whose order does not affect the decision. Mutations are missing here, because they run in order. */
+/** Lists that are compared as sets. Mutations run in order, and `callOrder.ts` compares the order of webhooks. */
 const unorderedLists: ReadonlySet<string> = new Set([
   ...['webhooks', 'rules', 'resourceRules', 'excludeResourceRules', 'operations', 'apiGroups', 'apiVersions'],
   ...['resources', 'resourceNames', 'matchExpressions', 'values', 'matchConditions', 'variables'],
   ...['validations', 'auditAnnotations', 'validationActions', 'admissionReviewVersions', 'kinds', 'names'],
   ...['namespaces', 'excludedNamespaces', 'any', 'all', 'subjects', 'roles', 'clusterRoles', 'exceptions'],
   ...['ruleNames', 'policyRefs', 'match', 'processes', 'syncOnly', 'applyTo', 'groups', 'versions'],
-  ...['scopedEnforcementActions', 'enforcementPoints'],
+  ...['scopedEnforcementActions', 'enforcementPoints', 'gvks'],
 ])
 
 /** Fields with content that the policy's author defines, in which any detail can matter. */

@@ -6,6 +6,7 @@ import { getOrCreate } from '#shared/async/index.ts'
 import { at, type Fields, type KubeObject, listAt, parseApiVersion } from '#shared/kube/index.ts'
 import { normalizeParameter } from './normalize.ts'
 import type { Part } from './part.ts'
+import { findObjectLookups, findUsedFields } from './policyReads.ts'
 import type { DriftQuery, DriftReader } from './reader.ts'
 import { type RelatedParts, type Subject, subjectId } from './subject.ts'
 
@@ -36,7 +37,7 @@ export function findParameterQueries(
   return [{ group, version, kind, namespace, name, labelSelector, isPerNamespace: perNamespace }]
 }
 
-/** The parameters of Kyverno's CEL rules, and the ConfigMaps that its rules load by a fixed name. */
+/** The parameters of Kyverno's CEL rules, and the objects that its rules load by a fixed name. */
 export function findKyvernoQueries(reader: DriftReader, policy: KubeObject): readonly ParameterQuery[] {
   const celRules = listAt(policy, 'spec', 'rules').map(rule => at(rule, 'validate', 'cel'))
   const configMaps = findContextConfigMaps(policy).flatMap(({ namespace, name }) => {
@@ -44,7 +45,14 @@ export function findKyvernoQueries(reader: DriftReader, policy: KubeObject): rea
     const query = { group: '', kind: 'ConfigMap', namespace: isPerNamespace ? '' : namespace, name }
     return name.includes('{{') ? [] : { ...query, isPerNamespace }
   })
-  return [...celRules.flatMap(cel => findParameterQueries(reader, cel, cel)), ...configMaps]
+  const lookups = findObjectLookups(policy.spec).flatMap(({ apiVersion, resource, namespace, name }) => {
+    const { group, version } = parseApiVersion(apiVersion)
+    const info = reader.source.servedApis.resources.find(
+      item => item.group === group && item.resource === resource,
+    )
+    return info === undefined || name === '' ? [] : { group, version, kind: info.kind, namespace, name }
+  })
+  return [...celRules.flatMap(cel => findParameterQueries(reader, cel, cel)), ...configMaps, ...lookups]
 }
 
 /** One function for each set of used fields, because parts are cached by function. */
@@ -56,9 +64,7 @@ export function readParameters(
   queries: readonly ParameterQuery[],
 ): Subject['related'] {
   if (queries.length === 0) return {}
-  const usedFields = ['metadata', 'status'].filter(field =>
-    new RegExp(`params\\W{1,4}${field}`).test(policy.json),
-  )
+  const usedFields = findUsedFields(policy)
   const normalize = getOrCreate(
     normalizers,
     usedFields.join(),

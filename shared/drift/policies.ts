@@ -1,4 +1,5 @@
 /** The policies of all engines and the webhooks, each with the objects that decide its effect. */
+
 import { getNamespaceConditions, isServedBy, readEngines } from '#shared/admission/engines/engine.ts'
 import { type Controller, readController } from '#shared/admission/engines/kyverno/controller.ts'
 import type { EngineId, EngineObjects, EnginePolicy, EngineState } from '#shared/admission/engines/model.ts'
@@ -10,6 +11,7 @@ import {
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import { mapSteps, type Steps } from '#shared/async/index.ts'
 import { at, type Fields, fieldsOf, type KubeObject, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
+import { toCallOrder } from './callOrder.ts'
 import { normalizeAdmissionObject } from './normalize.ts'
 import { findKyvernoQueries, findParameterQueries, readParameters } from './parameters.ts'
 import type { Part } from './part.ts'
@@ -37,6 +39,7 @@ export function* readAdmissionSubjects(reader: DriftReader): Steps<readonly Subj
     (object): Subject => ({
       category: 'webhook',
       part: toPart(object),
+      callOrder: reader.toPart(object, toCallOrder),
       scopes: listAt(object, 'webhooks').map(webhook => ({
         actions: [textAt(webhook, 'name')],
         namespaces: toConditions(webhook),
@@ -47,7 +50,8 @@ export function* readAdmissionSubjects(reader: DriftReader): Steps<readonly Subj
   yield
   const settings = readEngineSettings(reader, engines)
   const expansions = engines.state.installations.flatMap(installation => installation.expansions)
-  for (const part of [...Object.values(settings).flatMap(({ parts }) => parts), ...expansions.map(toPart)])
+  const inputs = [...expansions, ...readSyncSets(reader)].map(toPart)
+  for (const part of [...Object.values(settings).flatMap(({ parts }) => parts), ...inputs])
     subjects.push({ category: 'policy', part, hasNoEffect: /^{("\w+":{})?}$/.test(part.json) })
   const input = { ...engines, reader, settings, webhookLists }
   subjects.push(...(yield* mapSteps(engines.state.policies, policy => toEngineSubject(policy, input))))
@@ -71,6 +75,13 @@ export function* readAdmissionSubjects(reader: DriftReader): Steps<readonly Subj
     )
   }
   return subjects
+}
+
+/** SyncSets decide which objects Gatekeeper replicates for its templates. */
+function readSyncSets(reader: DriftReader): readonly KubeObject[] {
+  const query: DriftQuery = { group: 'syncset.gatekeeper.sh', kind: 'SyncSet' }
+  const isServed = reader.source.servedApis.resources.some(info => info.group === query.group)
+  return isServed ? reader.list(query).items : []
 }
 
 function toNativeSubject(reader: DriftReader, policy: KubeObject, { items, gap }: ListResult): Subject {

@@ -25,6 +25,8 @@ import { type Pair, type Subject, subjectId } from './subject.ts'
 
 export interface Profile {
   readonly isLoading: boolean
+  /** Empty if the cluster is still connecting. */
+  readonly loadingKinds: readonly string[]
   readonly serverVersion: string
   readonly subjects: ReadonlyMap<string, Subject>
   /** The labels of each namespace. */
@@ -50,12 +52,27 @@ const rbacKinds = ['ClusterRole', 'ClusterRoleBinding'].map(kind => ({ group: rb
 /** The profile of a cluster that cannot be read at all. */
 export function createUnknownProfile(reason: string, isLoading = false): Profile {
   const empty = { subjects: new Map(), namespaces: new Map(), actionCache: new Map(), serverVersion: '' }
-  return { ...empty, isLoading, resolveNamespaces: () => null, gaps: [reason], getGap: () => reason }
+  return {
+    ...empty,
+    isLoading,
+    loadingKinds: [],
+    resolveNamespaces: () => null,
+    gaps: [reason],
+    getGap: () => reason,
+  }
 }
 
 export function isSameProfile(a: Profile, b: Profile): boolean {
-  const toData = ({ isLoading, serverVersion, gaps, subjects, namespaces }: Profile): unknown => [
+  const toData = ({
     isLoading,
+    loadingKinds,
+    serverVersion,
+    gaps,
+    subjects,
+    namespaces,
+  }: Profile): unknown => [
+    isLoading,
+    loadingKinds,
     serverVersion,
     gaps,
     [...subjects.values()],
@@ -101,7 +118,8 @@ export function* buildProfile(source: DriftSource): Steps<Profile> {
     yield
   }
   const namespaces = reader.list(namespaceKind).items
-  if (reader.isLoading) return createUnknownProfile('Loading…', true)
+  if (reader.loadingKinds.size > 0)
+    return { ...createUnknownProfile('Loading…', true), loadingKinds: [...reader.loadingKinds] }
   const subjects = [
     ...(yield* mapSteps(
       reader.list(crdKind).items,
@@ -115,7 +133,7 @@ export function* buildProfile(source: DriftSource): Steps<Profile> {
     ...(yield* mapSteps(reader.list(helmKind).items, (release): Subject => {
       const [part, error] = [reader.toPart(release, toReleaseContent), textAt(release, 'error')]
       if (error !== '') reader.gaps.set(error, error)
-      reader.isLoading ||= release.spec === undefined && error === ''
+      if (release.spec === undefined && error === '') reader.loadingKinds.add(helmKind.kind)
       return {
         category: 'helm',
         part,
@@ -129,7 +147,8 @@ export function* buildProfile(source: DriftSource): Steps<Profile> {
     object => [object.metadata.name, reader.toPart(object, toLabels)] as const,
   )
   return {
-    isLoading: reader.isLoading,
+    isLoading: reader.loadingKinds.size > 0,
+    loadingKinds: [...reader.loadingKinds],
     serverVersion: source.serverVersion,
     subjects: new Map(yield* mapSteps(subjects, subject => [subjectId(subject.part), subject] as const)),
     namespaces: new Map(labels),

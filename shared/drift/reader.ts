@@ -44,7 +44,7 @@ export class DriftReader {
   readonly source: DriftSource
   /** Messages by `group/kind`. */
   readonly gaps = new Map<string, string>()
-  isLoading = false
+  readonly loadingKinds = new Set<string>()
   readonly #resources: ReadonlyMap<string, ResourceInfo>
 
   constructor(source: DriftSource) {
@@ -54,7 +54,7 @@ export class DriftReader {
 
   list(query: DriftQuery): ListResult {
     const list = this.source.read(query)
-    this.isLoading ||= list.state === 'loading'
+    if (list.state === 'loading') this.loadingKinds.add(query.kind)
     const isStale = list.state === 'known' && list.staleSince !== null
     const gap = isStale
       ? `The ${query.kind} list is out of date, because its watch was interrupted.`

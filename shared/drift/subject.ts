@@ -41,6 +41,8 @@ export interface Subject {
   readonly part: Part
   /** What the object grants, for a cluster that lacks it, such as `aggregated into view`. */
   readonly effect?: string
+  /** For a webhook configuration: the lists that `part` sorts although their order has an effect. */
+  readonly callOrder?: Part
   readonly related?: Partial<Record<RelatedRole, RelatedParts>>
   readonly scopes?: readonly Scope[]
   /** The engine's configuration and webhooks, which can narrow `scopes`. */

@@ -35,6 +35,8 @@ export interface DriftItem {
 
 export interface DriftMatrix {
   readonly isLoading: boolean
+  /** The clusters that are still loading. `kinds` is empty while a cluster connects. */
+  readonly pending: readonly { readonly context: ContextId; readonly kinds: readonly string[] }[]
   /** Rows with a difference come first, then by category and name. */
   readonly items: readonly DriftItem[]
   /** The number of objects that are the same in every cluster. */

@@ -3,8 +3,8 @@ import type { Contexts } from '#main/cluster/api/index.ts'
 import { streamTask, waitForSettled } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { type Clock, mapConcurrent } from '#shared/async/index.ts'
-import { listIncomplete } from '#shared/drift/export.ts'
-import { summarizeDrift, toDriftTable } from '#shared/drift/table.ts'
+import { getFinalHeadline, listIncomplete } from '#shared/drift/export.ts'
+import { toDriftTable } from '#shared/drift/table.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry, HandlersOf, StreamSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -118,7 +118,7 @@ async function readDrift(read: Read, names: ReadonlyMap<ContextId, string>): Pro
   const params = { contexts: [...names.keys()], includeSame: false }
   const matrix = await read('drift.matrix', params, ({ isLoading }) => !isLoading)
   const rows = toDriftTable(matrix, [...names.values()])
-  const notes = [`${summarizeDrift(matrix).headline}.`]
+  const notes = [`${getFinalHeadline(matrix, names)}.`]
   return { count: matrix.items.length, rows, gaps: listIncomplete(matrix, names), notes }
 }
 

@@ -24,8 +24,8 @@ export function hasSideEffects({ sideEffects }: Webhook): boolean {
 }
 
 /** The first AdmissionReview version that the webhook accepts and the API server knows. */
-export function findReviewVersion({ reviewVersions }: Webhook): string | undefined {
-  return reviewVersions.value.find(version => version === 'v1' || version === 'v1beta1')
+export function findReviewVersion(accepted: readonly string[]): string | undefined {
+  return accepted.find(version => version === 'v1' || version === 'v1beta1')
 }
 
 /** Why Gatehouse does not call a webhook. Null if Gatehouse may call it. */

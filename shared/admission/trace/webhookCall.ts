@@ -59,7 +59,7 @@ export function callWebhook(
     const reason = `sideEffects is ${webhook.sideEffects.value || 'not set'}, so dry runs are rejected regardless of failurePolicy.`
     return { type: 'rejected', status, reason, wasSent: false }
   }
-  if (findReviewVersion(webhook) === undefined) {
+  if (findReviewVersion(webhook.reviewVersions.value) === undefined) {
     const message =
       'could not create admission objects: webhook does not accept known AdmissionReview versions (v1, v1beta1)'
     return { type: 'failed', message, wasSent: false }
@@ -131,7 +131,7 @@ function handleResponse(
   if (response.type === 'failed')
     return { type: 'failed', message: formatCallError(response.message), wasSent: true }
   // The API server does not verify v1beta1 responses.
-  const isV1 = findReviewVersion(webhook) === 'v1'
+  const isV1 = findReviewVersion(webhook.reviewVersions.value) === 'v1'
   if (webhook.phase === 'validating' && response.patch !== undefined && isV1) {
     const message = 'received invalid webhook response: validating webhook may not return response.patch'
     return { type: 'failed', message, wasSent: true }

@@ -17,7 +17,7 @@ export function createReview({ webhook, request, object, oldObject }: DirectCall
   const { user, subResource, options, name, namespace, ...attributes } = request
   const { extra, ...userInfo } = user
   return {
-    apiVersion: `admission.k8s.io/${findReviewVersion(webhook)}`,
+    apiVersion: `admission.k8s.io/${findReviewVersion(webhook.reviewVersions.value)}`,
     kind: 'AdmissionReview',
     request: {
       ...attributes,
