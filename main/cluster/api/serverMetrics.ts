@@ -1,12 +1,13 @@
 import { setImmediate } from 'node:timers/promises'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
+import { appError } from '#shared/errors/index.ts'
 
-const maxResponseBytes = 128 * 1024 * 1024
+const maxResponseMiB = 128
 const maxLineLength = 65_536
 
 /**
  * Streams the API server's `/metrics`, one line at a time.
- * @throws AppError
+ * @throws AppError unless the whole response was read
  */
 export async function readServerMetrics(
   session: ClusterSession,
@@ -25,7 +26,13 @@ export async function readServerMetrics(
   let size = 0
   for await (const chunk of response.body) {
     size += chunk.byteLength
-    if (size > maxResponseBytes) break
+    if (size > maxResponseMiB * 2 ** 20) {
+      response.dispose()
+      throw appError(
+        'invalid',
+        `The API server’s metrics are larger than the limit of ${maxResponseMiB} MiB.`,
+      )
+    }
     const lines = (partialLine + decoder.decode(chunk, { stream: true })).split('\n')
     partialLine = (lines.pop() ?? '').slice(0, maxLineLength)
     for (const line of lines) onLine(line)

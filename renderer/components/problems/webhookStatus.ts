@@ -14,6 +14,7 @@ export function useWebhookStatuses(context: ContextId): WebhookStatuses {
 
 const statusDisplay = {
   failing: { tone: 'bad', label: 'Failing' },
+  failedEarlier: { tone: 'unknown', label: 'Failed earlier' },
   slow: { tone: 'warning', label: 'Slow' },
   working: { tone: 'good', label: 'Working' },
   notVerified: { tone: 'unknown', label: 'Not verified' },

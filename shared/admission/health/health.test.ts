@@ -10,9 +10,9 @@ import {
 } from '#test/support/admission/cluster.ts'
 import { findWebhookEvents, indexEvents } from './events.ts'
 import { getWebhookHealth } from './health.ts'
-import { AdmissionMetrics, findQuantileBucket, formatLatency } from './metrics.ts'
+import { AdmissionMetrics, findQuantileBucket, formatLatency, resolveCanceledCalls } from './metrics.ts'
 import { checkServingCertificate, matchesHostname } from './servingCertificate.ts'
-import type { CallHistory, Observation, ServingCertificate } from './types.ts'
+import type { CallHistory, Observation, ServingCertificate, WebhookHealth } from './types.ts'
 
 const metricsText = `
 # HELP apiserver_admission_webhook_admission_duration_seconds [STABLE] Admission webhook latency histogram
@@ -62,6 +62,15 @@ describe('AdmissionMetrics', () => {
   ])('reports the latency of %s at quantile %d as %s', (key, fraction, expected) => {
     const range = findQuantileBucket(series.get(key) ?? {}, fraction)
     expect(range && formatLatency(range)).toBe(expected)
+  })
+
+  it.each([
+    ['hanging calls as failed', { 'le0.5': 2 }, { calls: 10, failed: 8 }],
+    ['calls that were canceled at once as no calls', { 'le0.5': 10 }, { calls: 2, failed: 0 }],
+    ['denials with code 503 as successful', { deniedWith503: 8 }, { calls: 10, failed: 0 }],
+    ['connection errors once', { failed: 8 }, { calls: 10, failed: 8 }],
+  ])('counts %s', (_, counts, expected) => {
+    expect(resolveCanceledCalls({ calls: 10, failed: 0, callsWith503: 8, ...counts })).toMatchObject(expected)
   })
 
   it('does not count successful policy checks as errors', () => {
@@ -169,29 +178,57 @@ describe('webhook status', () => {
     counts: { calls: 1, failed: 1 },
     error: `Internal error occurred: failed calling webhook "a.acme.io": failed to call webhook: Post "${entry.path.address}?timeout=10s": tls: failed to verify certificate: x509: certificate signed by unknown authority`,
   })
-  const getStatusText = (
+  const podWarning = {
+    apiVersion: 'v1',
+    kind: 'Event',
+    metadata: { name: 'not-ready', namespace: 'acme' },
+    involvedObject: { kind: 'Pod', name: 'hook-0' },
+    message: 'Node is not ready',
+    lastTimestamp: new Date(secondsAgo(60)).toISOString(),
+  }
+  const getHealth = (
     evidence: Partial<CallHistory>,
     webhook = entry,
     allEntries = [webhook],
     serving: object = { state: 'notChecked' },
-  ): string => {
-    const health = getWebhookHealth(webhook, allEntries, {
+  ): WebhookHealth =>
+    getWebhookHealth(webhook, allEntries, {
       now,
       services: () => loadedList(),
       slices: () => loadedList(),
       getServingCertificate: () => serving as ServingCertificate,
       calls: {
-        events: new Map(),
+        events: indexEvents([podWarning]),
         getEvidence: () => ({ observations: [], changedAt: 0, isChangeObserved: false, ...evidence }),
       },
     })
-    return `${health.status}: ${health.reason}`
+  const getStatusText = (...args: Parameters<typeof getHealth>): string => {
+    const { status, reason } = getHealth(...args)
+    return `${status}: ${reason}`
   }
+
+  it.each([
+    [1, 100_000, 60, false],
+    [30, 100_000, 9000, false],
+    [30, 100_000, 200, true],
+    [6, 70, 9000, true],
+    [1, 1, 9000, true],
+  ])('with %d of %d calls failed and a change %d s ago, needsTest is %s', (failed, calls, age, expected) => {
+    const health = getHealth({ observations: [totals(calls, failed)], changedAt: secondsAgo(age) })
+    expect(health.needsTest).toBe(expected)
+  })
+
+  it('drops a warning from before the recovery', () => {
+    expect(getHealth({ changedAt: secondsAgo(90) }).events).toHaveLength(1)
+    expect(getHealth({ changedAt: secondsAgo(30) }, entryWithEndpoints([false])).events).toHaveLength(1)
+    expect(getHealth({ changedAt: secondsAgo(30) }).events).toEqual([])
+  })
 
   it.each([
     ['notVerified: no calls observed', []],
     ['failing: 6 of 7 calls failed since the API server started', [totals(7, 6)]],
-    ['notVerified: 6 of 70 calls failed since the API server started', [totals(70, 6)]],
+    ['failedEarlier: 1 of 1 call failed since the API server started', [totals(1, 1)]],
+    ['failedEarlier: 6 of 70 calls failed since the API server started', [totals(70, 6)]],
     ['working: 7 calls succeeded since the API server started', [totals(7, 0)]],
     ['working: 1 latest call succeeded', [totals(7, 6), failedCall(200), metricsInterval(90, 1, 0)]],
     ['failing: 6 of 7 recent calls failed', [metricsInterval(9000, 7, 6)]],

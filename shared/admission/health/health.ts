@@ -5,7 +5,15 @@ import { findServiceSlices, getSliceEndpoints } from '#shared/kinds/index.ts'
 import { type FieldManager, getFieldManagers, itemsOf } from '#shared/kube/index.ts'
 import { type EventIndex, findWebhookEvents } from './events.ts'
 import { addCounts } from './metrics.ts'
-import type { CallHistory, CallTarget, CallVerdict, ServingCertificate, WebhookHealth } from './types.ts'
+import type {
+  CallHistory,
+  CallTarget,
+  CallVerdict,
+  Counts,
+  Observation,
+  ServingCertificate,
+  WebhookHealth,
+} from './types.ts'
 import { describeCalls, getCallVerdict, notVerified, recentWindowMs } from './verdict.ts'
 
 export interface HealthSources extends ServiceSources {
@@ -15,6 +23,8 @@ export interface HealthSources extends ServiceSources {
   readonly calls?: { readonly events: EventIndex; getEvidence(target: CallTarget): CallHistory } | undefined
 }
 
+const maxRoutineFailureRate = 0.01
+const recentChangeMs = 3_600_000
 const noEvidence: CallHistory = { observations: [], changedAt: 0, isChangeObserved: false }
 
 /** Computes a webhook's status from its configuration, its serving certificate and the observed calls. */
@@ -31,27 +41,49 @@ export function getWebhookHealth(
     path,
     sources,
   )
-  const evidence = calls?.getEvidence({ ...getCallIdentifiers(webhook), ...fingerprint }) ?? noEvidence
+  const evidence: CallHistory = {
+    ...(calls?.getEvidence({ ...getCallIdentifiers(webhook), ...fingerprint }) ?? noEvidence),
+    isEndpointChange:
+      webhook.managers.every(({ writtenAt }) => writtenAt < fingerprint.modifiedAt) &&
+      fingerprint.modifiedAt > 0,
+  }
   const servingCert = sources.getServingCertificate(entry)
   const failure = getFailureReason(entry) ?? getCertificateFailure(servingCert, now)
-  const metricIntervals = evidence.observations.filter(({ source }) => source === 'metrics')
-  const totals =
-    metricIntervals.length > 0
-      ? undefined
-      : evidence.observations.find(observation => observation.source === 'totals')
-  const recentIntervals = metricIntervals.filter(
-    ({ at }) => at > Math.max(now - recentWindowMs, evidence.changedAt),
-  )
+  const sameNamed = findSameNamedWebhooks(entry, allEntries)
+  const verdict: CallVerdict =
+    failure === undefined
+      ? getVerdictFromOwnCalls(entry, sameNamed, evidence, now)
+      : { status: 'failing', reason: failure, observedAt: 0 }
+  const recentSince = Math.max(now - recentWindowMs, evidence.changedAt)
+  const { counts, isCumulative } = countCalls(evidence, recentSince)
+  const isUndecided = verdict.status === 'notVerified' || verdict.status === 'failedEarlier'
+  const isAmbiguous = isCumulative || sameNamed.length > 0
+  const events = calls === undefined ? [] : findWebhookEvents(entry, calls.events)
   return {
     id: entry.id,
-    ...(failure === undefined
-      ? getVerdictFromOwnCalls(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
-      : { status: 'failing', reason: failure, observedAt: 0 }),
+    ...verdict,
     serving: servingCert,
-    counts: totals?.counts ?? recentIntervals.reduce((sum, { counts }) => addCounts(sum, counts), {}),
-    isCumulative: totals !== undefined,
-    events: calls === undefined ? [] : findWebhookEvents(entry, calls.events),
+    counts,
+    isCumulative,
+    needsTest: isUndecided && isAmbiguous && suggestsOutage(counts, now - evidence.changedAt),
+    events: events.filter(({ at }) => verdict.status === 'failing' || at > recentSince),
   }
+}
+
+function findLatestScrape({ observations }: CallHistory): Observation | undefined {
+  return observations.findLast(({ source }) => source === 'metrics' || source === 'totals')
+}
+
+function countCalls(evidence: CallHistory, since: number): Pick<WebhookHealth, 'counts' | 'isCumulative'> {
+  const latest = findLatestScrape(evidence)
+  if (latest?.source === 'totals') return { counts: latest.counts, isCumulative: true }
+  const intervals = evidence.observations.filter(({ source, at }) => source === 'metrics' && at > since)
+  return { counts: intervals.reduce((sum, { counts }) => addCounts(sum, counts), {}), isCumulative: false }
+}
+
+/** Every long-running webhook has a few failed calls. They matter only if a recent change can explain them. */
+function suggestsOutage({ calls = 0, failed = 0 }: Counts, sinceChangeMs: number): boolean {
+  return failed > calls * maxRoutineFailureRate || (failed > 1 && sinceChangeMs < recentChangeMs)
 }
 
 /** Returns why a webhook is failing, if it is. Falls back to configuration problems. */
@@ -93,9 +125,7 @@ function getVerdictFromOwnCalls(
     return hasOwnAddress && /Post "([^"?]*?)\/?[?"]/.exec(error)?.[1] === path.address.replace(/\/$/, '')
   })
   const verdict = getCallVerdict({ ...evidence, observations }, webhook.timeoutSeconds.value, now)
-  const sharedMetrics = evidence.observations.findLast(
-    ({ source }) => source === 'metrics' || source === 'totals',
-  )
+  const sharedMetrics = findLatestScrape(evidence)
   if (duplicate === undefined || sharedMetrics === undefined || sharedMetrics.from < verdict.observedAt)
     return verdict
   // Metrics shared by same-named webhooks are ambiguous. If they disagree, report "not verified".

@@ -36,11 +36,28 @@ function getCounterNames({ name, labels }: Sample): readonly string[] {
   if (name.endsWith('_seconds_count'))
     return labels.get('succeeded') === 'false' ? ['calls', 'failed'] : ['calls']
   if (name.endsWith('_fail_open_count')) return ['failed']
-  if (name.endsWith('_rejection_count')) return [isError ? 'failed' : 'denied']
+  if (name.endsWith('_request_total')) return labels.get('code') === '503' ? ['callsWith503'] : []
+  if (name.endsWith('_rejection_count')) {
+    if (isError) return ['failed']
+    return labels.get('rejection_code') === '503' ? ['denied', 'deniedWith503'] : ['denied']
+  }
   if (!name.endsWith('_check_total')) return []
   // Mutating policies have no enforcement_action, and also count their successes.
   const action = labels.get('enforcement_action') ?? 'allow'
   return [action !== 'allow' ? action : isError ? 'errors' : 'succeeded']
+}
+
+/**
+ * If the client disconnects first, the API server omits the call from both failure counters, and records only
+ * code 503. Such a call failed if the webhook kept the client waiting. Otherwise it proves nothing.
+ * Source: apiserver, pkg/admission/plugin/webhook/validating/dispatcher.go.
+ */
+export function resolveCanceledCalls({ callsWith503 = 0, deniedWith503 = 0, ...counts }: Counts): Counts {
+  const { calls = 0, failed = 0 } = counts
+  const canceled = callsWith503 - deniedWith503 - failed
+  if (canceled <= 0) return counts
+  const hanging = Math.min(canceled, calls - (counts['le0.5'] ?? 0))
+  return { ...counts, calls: calls - canceled + hanging, failed: failed + hanging }
 }
 
 export function addCounts(left: Counts, right: Counts, sign: 1 | -1 = 1): Counts {

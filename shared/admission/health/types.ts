@@ -38,7 +38,7 @@ export interface LatencyRange {
 
 /** Webhook calls made between `from` and `at`, in milliseconds since the epoch. */
 export interface Observation {
-  /** `totals` is the first metrics scrape. Its calls have no timestamps, so `from` is 0. */
+  /** `totals` is the first metrics scrape of an API server process, and `from` is the start of that process. */
   readonly source: 'totals' | 'metrics' | 'error' | 'test'
   readonly from: number
   readonly at: number
@@ -65,13 +65,16 @@ export interface CallHistory {
   readonly changedAt: number // When the webhook's configuration or endpoints last changed.
   /** False if `changedAt` comes from managedFields, which do not say what changed. */
   readonly isChangeObserved: boolean
+  /** True if the endpoints were written after the configuration, as when a Pod recovers. */
+  readonly isEndpointChange?: boolean
 }
 
 export interface CallVerdict {
-  readonly status: 'failing' | 'slow' | 'working' | 'notVerified'
+  /** `failedEarlier`: calls failed at an unknown time, and the webhook may have recovered. */
+  readonly status: 'failing' | 'failedEarlier' | 'slow' | 'working' | 'notVerified'
   /** One clause without a final period. */
   readonly reason: string
-  /** Milliseconds since the epoch, or 0 if the status comes from the configuration. */
+  /** Milliseconds since the epoch, or 0 if the status does not come from current calls. */
   readonly observedAt: number
 }
 
@@ -92,7 +95,9 @@ export interface WebhookHealth extends CallVerdict {
   readonly counts: Counts
   /** True if `counts` covers the API server's whole uptime, because no interval data exists. */
   readonly isCumulative: boolean
-  /** Newest first. */
+  /** True if failed calls suggest an outage that only a test can confirm or rule out. */
+  readonly needsTest: boolean
+  /** Newest first. Unless the webhook is failing, only recent events since its last change. */
   readonly events: readonly HealthEvent[]
 }
 

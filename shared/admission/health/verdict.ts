@@ -15,7 +15,7 @@ export function notVerified(reason: string): CallVerdict {
 /** Derives a status from the calls since the webhook last changed. A low failure rate is inconclusive. */
 export function getCallVerdict(evidence: CallHistory, timeoutSeconds: number, now: number): CallVerdict {
   const observations = getObservationsSinceChange(evidence).toSorted((a, b) => a.from - b.from)
-  const newest = observations.at(-1)
+  const newest = findDecidingObservation(observations)
   if (newest === undefined)
     return notVerified(
       evidence.observations.length > 0 ? 'no calls observed since the last change' : 'no calls observed',
@@ -27,8 +27,9 @@ export function getCallVerdict(evidence: CallHistory, timeoutSeconds: number, no
     const error = observations
       .slice(lastSuccessIndex + 1)
       .findLast(observation => observation.error !== undefined)?.error
-    if (source === 'totals' ? failed <= calls / 2 : failed < calls / 10)
-      return notVerified(describeCalls(newest))
+    if (source === 'totals' && mayHaveRecovered(newest, evidence))
+      return { status: 'failedEarlier', reason: describeCalls(newest), observedAt: 0 }
+    if (failed < calls / 10) return notVerified(describeCalls(newest))
     return { status: 'failing', reason: error ? parseCallError(error) : describeCalls(newest), observedAt }
   }
   if (now - observedAt > successExpiryMs) return notVerified('no calls observed in the last hour')
@@ -42,6 +43,26 @@ export function getCallVerdict(evidence: CallHistory, timeoutSeconds: number, no
   return { status: 'slow', reason, observedAt }
 }
 
+function hasMostlyFailed({ counts: { calls = 0, failed = 0 } }: Observation): boolean {
+  return failed > calls / 2
+}
+
+/** The newest observation decides, but calls to one API server do not disprove later totals of another. */
+function findDecidingObservation(observations: readonly Observation[]): Observation | undefined {
+  const newest = observations.at(-1)
+  if (newest === undefined || hasMostlyFailed(newest)) return newest
+  const failedTotals = observations.findLast(
+    item => item.source === 'totals' && item.at > newest.from && hasMostlyFailed(item),
+  )
+  return failedTotals ?? newest
+}
+
+/** Totals do not say when their calls failed. */
+function mayHaveRecovered(totals: Observation, { changedAt, isEndpointChange }: CallHistory): boolean {
+  const hasNewEndpoints = isEndpointChange === true && changedAt > totals.from
+  return hasNewEndpoints || totals.counts.failed === 1 || !hasMostlyFailed(totals)
+}
+
 function getObservationsSinceChange({
   observations,
   changedAt,
@@ -49,8 +70,8 @@ function getObservationsSinceChange({
 }: CallHistory): readonly Observation[] {
   if (isChangeObserved) return observations.filter(({ from }) => from >= changedAt)
   const hasEarlierError = observations.some(({ source, at }) => source === 'error' && at < changedAt)
-  return observations.filter(({ source, at, counts }) => {
-    if (at < changedAt || source !== 'totals') return at >= changedAt
+  return observations.filter(({ source, from, at, counts }) => {
+    if (at < changedAt || from > changedAt || source !== 'totals') return at >= changedAt
     // Cumulative totals may include calls from before the webhook changed. Ignore their failures if an error
     // was logged before the change, and their successes if the change is recent.
     return counts.failed ? !hasEarlierError : at - changedAt > recentWindowMs

@@ -43,7 +43,8 @@ export function getAdmissionFailures(
   }
   const { sources, metrics, sampleRuns, engineGaps = [] } = view
   const needsMetrics =
-    !input.sources.servedApis.mayLackCrds && view.webhooks.some(({ status }) => status === 'notVerified')
+    !input.sources.servedApis.mayLackCrds &&
+    view.webhooks.some(({ status }) => status === 'notVerified' || status === 'failedEarlier')
   const policyGaps = view.omitted > 0 ? ['There are too many findings to check them all.'] : engineGaps
   const settledGaps = view.pendingCount > 0 ? [] : policyGaps
   return {

@@ -94,9 +94,8 @@ export function findUnverifiedWebhooks(
 ): LoadStatus['unreadable'] {
   const command = formatGatehouseCommand(['problems', '--test-webhooks'], target)
   return webhooks.flatMap(({ webhook: { name, configuration } }, index) => {
-    const { status, counts, isCumulative, reason } = health[index] ?? {}
-    if (status !== 'notVerified' || !counts?.failed) return []
-    if (!isCumulative && webhooks.filter(({ webhook }) => webhook.name === name).length === 1) return []
+    const { needsTest, reason } = health[index] ?? {}
+    if (!needsTest) return []
     const message = `Not verified: ${reason}. Test ${name} in Webhooks${command === null ? '.' : `, or run: ${command}`}`
     return [{ kind: `Webhook ${name}`, object: configuration, error: { kind: 'gone', message } }]
   })

@@ -4,7 +4,7 @@ import { connect, type DetailedPeerCertificate } from 'node:tls'
 import { getSignatureOptions, raceWithAbort } from '#main/cluster/session/index.ts'
 import { AppError, appError, errorMessage } from '#shared/errors/index.ts'
 
-const handshakeTimeoutMs = 10_000
+export const handshakeTimeoutMs = 10_000
 /** Time allowed for flushing the final handshake bytes. */
 const closeTimeoutMs = 1000
 const maxChainLength = 10

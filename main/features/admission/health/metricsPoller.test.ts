@@ -4,6 +4,7 @@ import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
+import { getCallVerdict } from '#shared/admission/health/verdict.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { createTestContext, openTestSession, sendJson, TestServer } from '#test/support/session/index.ts'
 import { fetchAdmissionMetrics, MetricsPoller } from './metricsPoller.ts'
@@ -91,4 +92,35 @@ it('diffs only scrapes of the same process, and omits intervals without calls', 
   expect(
     poller.observations.get('mutating/a')?.map(({ source, counts }) => `${source} ${counts.calls}`),
   ).toEqual(['totals 10', 'totals 500', 'metrics 3', 'metrics 1'])
+})
+
+it('rejects a response that is too large to read completely', async () => {
+  respondWith(...Array<string>(129).fill(`${'#'.repeat(2 ** 20)}\n`), failOpenLine(1))
+  await expect(fetchAdmissionMetrics(session, new AbortController().signal)).rejects.toThrow('128 MiB')
+})
+
+it.each([
+  ['an older replica', () => 1],
+  ['a restarted process', () => Date.now() / 1000],
+])('reports the failures of %s after the successes of another process', async (_, getStartTime) => {
+  const serve = (startTime: number, calls: number, failed: number): void =>
+    respondWith(
+      `apiserver_admission_webhook_admission_duration_seconds_count{name="a.b.c",type="admit"} ${calls}\n`,
+      failOpenLine(failed),
+      `process_start_time_seconds ${startTime}\n`,
+    )
+  serve(2, 10, 0)
+  let now = Date.now()
+  const poller = new MetricsPoller(session, { ...systemClock, now: () => ++now }, () => undefined)
+  await poller.scrape()
+  serve(2, 110, 0)
+  await poller.scrape()
+  serve(getStartTime(), 40, 40)
+  await poller.scrape()
+  poller.close()
+  const observations = poller.observations.get('mutating/a.b.c') ?? []
+  expect(getCallVerdict({ observations, changedAt: 0, isChangeObserved: false }, 10, now)).toMatchObject({
+    status: 'failing',
+    reason: '40 of 40 calls failed since the API server started',
+  })
 })

@@ -1,6 +1,6 @@
 import { getRequestBudget, readServerMetrics } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
-import { AdmissionMetrics, addCounts } from '#shared/admission/health/metrics.ts'
+import { AdmissionMetrics, addCounts, resolveCanceledCalls } from '#shared/admission/health/metrics.ts'
 import type { MetricsStatus, Observation } from '#shared/admission/health/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { type AppErrorKind, isAppError, isCanceled } from '#shared/errors/index.ts'
@@ -96,13 +96,15 @@ export class MetricsPoller {
     if (previous === undefined && this.#lastScrapes.size >= maxServerProcesses) this.#lastScrapes.clear()
     this.#lastScrapes.set(metrics.startedAt, { at, metrics })
     this.metrics = metrics
+    const { clockSkewMs = 0 } = this.#session.state.get()
+    const from = previous?.at ?? Math.min(metrics.startedAt - clockSkewMs, at)
     const added = new Map<string, Observation>()
     for (const [series, totals] of metrics.series) {
       if (series.startsWith('policy/')) continue
-      const counts = addCounts(totals, previous?.metrics.series.get(series) ?? {}, -1)
+      const counts = resolveCanceledCalls(addCounts(totals, previous?.metrics.series.get(series) ?? {}, -1))
       if (!(counts.calls || counts.failed) || Object.values(counts).some(count => count < 0)) continue
       const source = previous ? 'metrics' : 'totals'
-      const observation: Observation = { source, from: previous?.at ?? 0, at, counts }
+      const observation: Observation = { source, from, at, counts }
       added.set(series, observation)
       const history = this.observations.get(series) ?? []
       this.observations.set(series, [...history, observation].slice(-maxObservations))

@@ -8,6 +8,7 @@ import { serviceOf } from '#shared/admission/model/webhooks.ts'
 import type { DirectCall } from '#shared/admission/trace/directCall.ts'
 import type { WebhookResponse } from '#shared/apiserver/request/types.ts'
 import { appError, errorMessage, isAppError } from '#shared/errors/index.ts'
+import { handshakeTimeoutMs } from '../health/handshake.ts'
 import { createReview, readResponse } from './admissionReview.ts'
 
 /** Fits the base64 of a patch that replaces the largest object that the API server accepts. */
@@ -24,12 +25,8 @@ export async function sendReview(
   signal: AbortSignal,
 ): Promise<WebhookResponse> {
   const { webhook, path } = call
-  const timeout = AbortSignal.timeout(webhook.timeoutSeconds.value * 1000)
-  const callSignal = AbortSignal.any([signal, timeout])
-  const failed = (message: string): WebhookResponse => ({
-    type: 'failed',
-    message: `Post "${path.address}": ${message}`,
-  })
+  const handshakeTimeout = AbortSignal.timeout(handshakeTimeoutMs)
+  const startedAt = performance.now()
   let socket: TLSSocket | undefined
   try {
     socket = connect({
@@ -42,12 +39,14 @@ export async function sendReview(
     })
     // Errors reject the step that is waiting. This listener covers the time between steps.
     socket.on('error', () => undefined)
-    await once(socket, 'secureConnect', { signal: callSignal })
-    return await post(socket, call, callSignal)
+    await once(socket, 'secureConnect', { signal: AbortSignal.any([signal, handshakeTimeout]) })
+    return await postWithinTimeout(socket, call, performance.now() - startedAt, signal)
   } catch (error) {
     if (signal.aborted) throw appError('cancelled', 'The webhook call was canceled.')
-    if (timeout.aborted) return failed('context deadline exceeded')
-    if (socket?.authorizationError) return failed(`tls: failed to verify certificate: ${errorMessage(error)}`)
+    if (socket?.authorizationError)
+      return failedCall(call, `tls: failed to verify certificate: ${errorMessage(error)}`)
+    if (handshakeTimeout.aborted && !socket?.authorized)
+      throw appError('unreachable', 'The TLS handshake over the port forward timed out.')
     throw isAppError(error)
       ? error
       : appError('unreachable', `The connection failed: ${errorMessage(error)}.`)
@@ -55,6 +54,36 @@ export async function sendReview(
     socket?.destroy()
     stream.destroy()
   }
+}
+
+function failedCall({ path }: DirectCall, message: string): WebhookResponse {
+  return { type: 'failed', message: `Post "${path.address}": ${message}` }
+}
+
+/**
+ * The API server's call has no port forward, so the latency of that must not count against `timeoutSeconds`.
+ * @param handshakeMs at least one round trip to the webhook
+ */
+async function postWithinTimeout(
+  socket: TLSSocket,
+  call: DirectCall,
+  handshakeMs: number,
+  signal: AbortSignal,
+): Promise<WebhookResponse> {
+  const timeoutMs = call.webhook.timeoutSeconds.value * 1000
+  const deadline = AbortSignal.timeout(Math.ceil(timeoutMs + 2 * handshakeMs))
+  const sentAt = performance.now()
+  try {
+    const response = await post(socket, call, AbortSignal.any([signal, deadline]))
+    if (response.type === 'failed' || performance.now() - sentAt <= timeoutMs) return response
+  } catch (error) {
+    if (!deadline.aborted || signal.aborted) throw error
+    return failedCall(call, 'context deadline exceeded')
+  }
+  throw appError(
+    'unreachable',
+    'The response arrived after timeoutSeconds, but the port forward may have caused the delay. Run a dry run to check.',
+  )
 }
 
 async function post(socket: TLSSocket, call: DirectCall, signal: AbortSignal): Promise<WebhookResponse> {

@@ -92,6 +92,15 @@ it('fails the call after timeoutSeconds', async () => {
   expect(result).toMatchObject({ type: 'failed', message: expect.stringContaining('deadline exceeded') })
 })
 
+it('leaves the response unknown if a slow connection can explain the timeout', async () => {
+  const result = send(
+    (response, uid) => setTimeout(() => allow(response, uid), 50),
+    { SNICallback: (_, proceed) => setTimeout(() => proceed(null), 1000) },
+    createCall({ timeoutSeconds: 0.01 }),
+  )
+  await expect(result).rejects.toThrow('the port forward may have caused the delay')
+})
+
 it('fails the call on HTTP 500', async () => {
   expect(await send(response => response.writeHead(500).end())).toMatchObject({ type: 'failed' })
 })

@@ -39,12 +39,18 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
   const health = findingsView?.webhooks.find(({ id }) => id === entry.id)
   if (findingsView === null || health === undefined) return null
   const { tone, label } = getStatusDisplay(health)
+  const [warning] = health.events
   const details = buildDefinitions({
     [outcomeLabels[testResult?.outcome ?? 'unknown']]: testResult?.message,
     'Dry run': testResult?.request && `${testResult.request} · ${testResult.durationMs}\u00a0ms`,
     'Denied calls': health.counts.denied ? health.counts.denied.toLocaleString('en') : '',
     'Serving certificate': describeCertificate(health.serving),
-    'Latest warning': health.events[0]?.message,
+    'Latest warning': warning && (
+      <>
+        {warning.message}
+        <ObservedAge at={warning.at} />
+      </>
+    ),
     'Metrics unavailable':
       origin === 'kubeconfig' &&
       findingsView.metrics.state === 'unreadable' &&
@@ -54,12 +60,7 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
     <Section title="Status">
       <p className={styles.text}>
         <Chip tone={tone}>{label}</Chip> {health.reason}
-        {health.observedAt > 0 && (
-          <span className="note-text">
-            {' '}
-            · <Age since={health.observedAt} /> ago
-          </span>
-        )}
+        <ObservedAge at={health.observedAt} />
       </p>
       <div className={styles.row}>
         {origin === 'kubeconfig' && <TestButton context={context} entry={entry} onResult={setTestResult} />}
@@ -73,6 +74,16 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
       <div aria-live="polite">{details.length > 0 && <DefinitionList items={details} />}</div>
       {health.status === 'failing' && cause && <CauseNotice context={context} cause={cause} />}
     </Section>
+  )
+}
+
+function ObservedAge({ at }: { readonly at: number }): ReactNode {
+  if (at === 0) return null
+  return (
+    <span className="note-text">
+      {' '}
+      · <Age since={at} /> ago
+    </span>
   )
 }
 
