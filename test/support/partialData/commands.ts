@@ -89,6 +89,7 @@ export const commandProbes: readonly CommandProbe[] = [
     ...jsonProbe('check-upgrade -f -', 'incomplete', listClaims('objects', ['object', 'effects'])),
     input: sampleCrdUpgrade,
   },
+  jsonProbe('check-upgrade --to 1.37', 'incomplete', listClaims('blockers', ['code', 'object'])),
   jsonProbe('problems', 'incomplete', listClaims('problems', ['id', 'blocksRequests'])),
   { ...jsonProbe('why', 'incomplete', causeClaims), input: `${pastedError}\n${webhookError}` },
   jsonProbe('audit', 'gaps engines.gaps', listClaims('findings', ['policy', 'binding', 'object'], 'effect')),

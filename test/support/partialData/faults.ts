@@ -1,4 +1,5 @@
 /** The sample cluster with one fault: behind a loopback proxy, or as a snapshot. */
+
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { createServer, request } from 'node:http'
@@ -6,23 +7,34 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream'
 import { json } from 'node:stream/consumers'
+import { setTimeout } from 'node:timers/promises'
 import type { KubeObject } from '#shared/kube/index.ts'
 
 export interface Fault {
-  readonly type: 'forbid' | 'outage' | 'corrupt'
+  readonly type: 'forbid' | 'outage' | 'corrupt' | 'delay'
   /** A plural resource name, or an API group for an outage. */
   readonly target: string
+  readonly onDelay?: () => void
 }
+
+/** Longer than the debounce of any view, so that each view computes a value without the delayed kind. */
+const delayMs = 1000
 
 const resourcePath = /^\/(?:api|apis\/([^/]+))\/[^/?]+(?:(?:\/namespaces\/[^/?]+)?\/([^/?]+))?/
 
 export async function startProxy(socketPath: string, fault?: Fault) {
-  const server = createServer((incoming, response) => {
+  const delay = (): Promise<void> => {
+    fault?.onDelay?.()
+    return setTimeout(delayMs)
+  }
+  const server = createServer(async (incoming, response) => {
     const { url: path = '', method } = incoming
     // The sample cluster has no metrics, so its problem list would always be incomplete.
     if (path === '/metrics') return void response.end('process_start_time_seconds 1\n')
     const [, group, resource] = resourcePath.exec(path) ?? []
-    if (fault && fault.target === (fault.type === 'forbid' ? resource : group)) {
+    if (fault?.type === 'delay') {
+      if (fault.target === resource) await delay()
+    } else if (fault && fault.target === (fault.type === 'forbid' ? resource : group)) {
       const [code, reason] = fault.type === 'forbid' ? [403, 'Forbidden'] : [503, 'ServiceUnavailable']
       response.writeHead(code, { 'content-type': 'application/json' })
       response.end(

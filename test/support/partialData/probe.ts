@@ -2,6 +2,7 @@ import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { errorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, StreamSource, ValueOf } from '#shared/ipc/index.ts'
+import { at } from '#shared/kube/index.ts'
 import type { ProbeResult } from './probeResult.ts'
 
 const { signal } = new AbortController()
@@ -20,6 +21,12 @@ export interface Probe {
   run(target: Target): Promise<ProbeResult>
 }
 
+/** Only a stream's sources count. Its readers do not look for a loading state inside each item. */
+function hasLoadingSource(value: unknown): boolean {
+  const sources = ['sources', 'source', 'podSource', 'metrics'].flatMap(field => at(value, field))
+  return sources.some(source => at(source, 'state') === 'loading')
+}
+
 /** @param read returns false while the value is loading. An expected error counts as a gap. */
 export function probe<Name extends keyof Contract & keyof Engine['handlers']>(
   name: Name,
@@ -32,11 +39,17 @@ export function probe<Name extends keyof Contract & keyof Engine['handlers']>(
       notify: () => void,
     ) => StreamSource<never, ValueOf<Contract[Name]>>
     const resolvedParams = await params(target)
-    const isSettled = (value: ValueOf<Contract[Name]>): boolean =>
-      !/[sS]tate":"loading"|"label":"[^"]*…"/.test(JSON.stringify(value)) && read(value) !== false
+    const earlyResults: ProbeResult[] = []
+    const isSettled = (value: ValueOf<Contract[Name]>): boolean => {
+      const result = read(value)
+      if (result === false) return false
+      if (!hasLoadingSource(value)) return true
+      earlyResults.push(result)
+      return false
+    }
     const value = await waitForSettled(notify => open(resolvedParams, notify), isSettled, signal)
     if (!isSettled(value)) throw new Error(`${name} did not finish loading`)
-    return read(value) as ProbeResult
+    return { ...(read(value) as ProbeResult), earlyResults }
   }
   return {
     name,

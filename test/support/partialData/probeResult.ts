@@ -4,6 +4,8 @@ export interface ProbeResult {
   readonly claims: Readonly<Record<string, unknown>>
   /** The reasons why the result is incomplete. */
   readonly gaps: readonly unknown[]
+  /** What a stream showed while some of its sources were loading. */
+  readonly earlyResults?: readonly ProbeResult[]
 }
 
 export function toClaims<Item>(
@@ -34,4 +36,15 @@ export function findContradictions(full: ProbeResult, reduced: ProbeResult): rea
     if (before !== undefined && after !== undefined) return `${key} changed from ${before} to ${after}`
     return isIncomplete ? [] : `${key} ${after === undefined ? 'disappeared' : 'appeared'} without a gap`
   })
+}
+
+/** Late data changes no final verdict. Until it arrives, verdicts may only be absent or unknown. */
+export function findDelayEffects(full: ProbeResult, delayed: ProbeResult): readonly string[] {
+  const changed = Object.keys({ ...full.claims, ...delayed.claims })
+    .filter(key => full.claims[key] !== delayed.claims[key])
+    .map(key => `${key} changed from ${full.claims[key]} to ${delayed.claims[key]}`)
+  const early = (delayed.earlyResults ?? [])
+    .flatMap(({ claims }) => findContradictions(full, { claims, gaps: ['loading'] }))
+    .map(text => `${text} while loading`)
+  return [...new Set([...changed, ...early])]
 }

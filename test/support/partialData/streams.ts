@@ -1,6 +1,7 @@
 import { AppError } from '#shared/errors/index.ts'
 import type { HelmRevisions } from '#shared/ipc/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
+import { getPolicyStatus } from '#shared/policy/catalog/catalog.ts'
 import { sampleCrdUpgrade } from '../upgradeObjects.ts'
 import { clustersProbes } from './clustersProbes.ts'
 import { driftProbes } from './driftProbes.ts'
@@ -19,6 +20,8 @@ const cartRef = {
 }
 const gapsOf = (sources: readonly { kind?: string; error?: { message: string } | null }[]) =>
   sources.flatMap(({ kind, error }) => (error ? `${kind}: ${error.message}` : []))
+const isLoading = (items: readonly { state: string }[]): boolean =>
+  items.some(({ state }) => state === 'loading')
 const byId = ({ id }: { id: string }) => id
 const nameOf = ({ namespace, name }: { namespace: string; name: string }) => `${namespace}/${name}`
 const readRevisions = (value: HelmRevisions) =>
@@ -99,7 +102,10 @@ export const streamProbes: readonly Probe[] = [
     gaps: gapsOf(value.sources),
   })),
   probe('admission.catalog', contextParams, value => ({
-    claims: toClaims(value.policies, item => [item.id, item.bindings.length]),
+    claims: {
+      ...toClaims(value.policies, item => [item.id, item.bindings.length]),
+      ...toClaims(value.policies, byId, item => getPolicyStatus(item).tone),
+    },
     gaps: gapsOf(value.sources),
   })),
   probe('admission.webhooks', contextParams, value => ({
@@ -125,7 +131,11 @@ export const streamProbes: readonly Probe[] = [
         isFromManifest: false,
       },
     }),
-    ({ endpoint }) => ({ claims: { endpoint: endpoint.tone }, gaps: [] }),
+    ({ endpoint, path: { service } }) =>
+      ![service?.state, service?.slicesState].includes('loading') && {
+        claims: { endpoint: endpoint.tone },
+        gaps: [],
+      },
   ),
   probe(
     'admission.findings',
@@ -173,7 +183,9 @@ export const streamProbes: readonly Probe[] = [
   probe(
     'admission.causes',
     ({ context }) => ({ contexts: [context], text: pastedError, namespace: '' }),
-    ([value]) => value !== undefined && { claims: { cause: value.causes[0]?.state }, gaps: [] },
+    ([value]) =>
+      value !== undefined &&
+      !isLoading(value.causes) && { claims: { cause: value.causes[0]?.state }, gaps: [] },
   ),
   probe(
     'compare.kind',
@@ -358,25 +370,35 @@ export const streamProbes: readonly Probe[] = [
         gaps: [],
       },
   ),
-  probe('overview.view', contextParams, ({ nodes, claims, workloads }) => ({
-    claims: toClaims(
-      [nodes, claims, ...workloads],
-      item => item.source.kind,
-      item => (item.source.error ? null : item.total),
-    ),
-    gaps: [],
-  })),
-  probe('overview.controlPlane', contextParams, ({ certificates, health }) => ({
-    claims: {
-      ...toClaims(certificates.items, item => item.name),
-      ...toClaims(
-        health,
-        item => item.path,
-        item => item.state,
-      ),
-    },
-    gaps: gapsOf(certificates.sources),
-  })),
+  probe(
+    'overview.view',
+    contextParams,
+    ({ nodes, claims, workloads }) =>
+      !isLoading([nodes, claims, ...workloads].map(item => item.source)) && {
+        claims: toClaims(
+          [nodes, claims, ...workloads],
+          item => item.source.kind,
+          item => (item.source.error ? null : item.total),
+        ),
+        gaps: [],
+      },
+  ),
+  probe(
+    'overview.controlPlane',
+    contextParams,
+    ({ certificates, health }) =>
+      !isLoading([...certificates.sources, ...health]) && {
+        claims: {
+          ...toClaims(certificates.items, item => item.name),
+          ...toClaims(
+            health,
+            item => item.path,
+            item => item.state,
+          ),
+        },
+        gaps: gapsOf(certificates.sources),
+      },
+  ),
   probe(
     'resources.discovery',
     contextParams,

@@ -1,5 +1,5 @@
 /**
- * Missing data may make a result unknown, but must never change a definite result. CI injects one random
+ * Missing or late data may make a result unknown, but must never change a definite result. CI injects one
  * fault of each type; the soak run injects all. GATEHOUSE_SEED changes the selection, and GATEHOUSE_FAULTS
  * selects faults by a pattern such as `forbid pods`.
  */
@@ -7,20 +7,25 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { createProgram } from '#main/cli/program.ts'
 import { waitUntilReady } from '#main/cli/ready.ts'
 import { seededRandom } from '#main/offline/sample/activity.ts'
 import { type SampleServer, startSample } from '#main/offline/snapshot/start.ts'
 import { once } from '#shared/async/index.ts'
 import { contract } from '#shared/ipc/contract.ts'
-import { apiVersionOf, type KubeObject, textAt } from '#shared/kube/index.ts'
+import { apiVersionOf, type KubeObject, objectAt, objectsAt, textAt } from '#shared/kube/index.ts'
 import { commandProbes, exemptCommands } from '#test/support/partialData/commands.ts'
 import { exemptStreams } from '#test/support/partialData/exemptStreams.ts'
 import { type Fault, startProxy, writeSnapshot } from '#test/support/partialData/faults.ts'
-import { findContradictions, type ProbeResult } from '#test/support/partialData/probeResult.ts'
+import {
+  findContradictions,
+  findDelayEffects,
+  type ProbeResult,
+} from '#test/support/partialData/probeResult.ts'
 import { changeManifest, streamProbes } from '#test/support/partialData/streams.ts'
 import { isSoak } from '#test/support/soak.ts'
+import { createRule, webhookConfiguration } from '#test/support/upgradeObjects.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 import { createEngine, type Engine } from './engine.ts'
 
@@ -121,6 +126,20 @@ const probeNames = [
 ]
 const [getClusterBaseline, getSnapshotBaseline] = [once(() => runProbes(false)), once(() => runProbes(true))]
 
+/** Only its EndpointSlice shows that this webhook has one replica, and so blocks a drain. */
+async function addSelfBlockingWebhook(server: string): Promise<void> {
+  const url = `${server}/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations`
+  const [original] = objectsAt(await (await fetch(`${url}/cert-manager-webhook`)).json(), 'webhooks')
+  const configuration = webhookConfiguration(
+    'own-pods',
+    createRule(['v1'], '', 'pods'),
+    objectAt(original, 'clientConfig'),
+  )
+  const headers = { 'content-type': 'application/json' }
+  const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(configuration) })
+  expect(response.ok, await response.text()).toBe(true)
+}
+
 beforeAll(async () => {
   sample = await startSample({ isStatic: true })
   const proxy = await startProxy(sample.socketPath)
@@ -136,6 +155,7 @@ beforeAll(async () => {
     body,
   })
   expect(response.ok, await response.text()).toBe(true)
+  await addSelfBlockingWebhook(proxy.url)
   proxy.close()
   await withEngine(undefined, async engine => {
     const api = await openContext(engine, 'reference')
@@ -173,6 +193,7 @@ it('returns a definite result for every probe when no fault is injected', async 
   expect(
     probeNames.filter((_, index) => !Object.entries(results[index]?.claims ?? {}).some(isDefinite)),
   ).toEqual([])
+  expect(JSON.stringify(results[probeNames.indexOf('upgrade.kubernetes')]?.claims)).toContain('own-pods')
   expect(resources.filter(resource => !objects.has(resource))).toEqual([])
 }, 180_000)
 
@@ -188,7 +209,31 @@ it.each(faults)(
         .map(text => `${probeNames[index]}: ${text}`),
     )
     expect(mismatches).toEqual([])
-    expect(partialResults).not.toEqual(fullResults)
+    const toFinal = ({ claims, gaps }: ProbeResult): ProbeResult => ({ claims, gaps })
+    expect(partialResults.map(toFinal)).not.toEqual(fullResults.map(toFinal))
+  },
+  180_000,
+)
+
+// Views request EndpointSlices last, so CI always delays them.
+const delayedResources =
+  pattern === null
+    ? ['endpointslices']
+    : resources.filter(target => new RegExp(pattern).test(`delay ${target}`))
+
+it.each(delayedResources)(
+  'gives the same results if %s arrive late',
+  async target => {
+    const fullResults = await getClusterBaseline()
+    const onDelay = vi.fn()
+    const results = await runProbes(false, { type: 'delay', target, onDelay })
+    const mismatches = results.flatMap((result, index) =>
+      findDelayEffects(fullResults[index] as ProbeResult, result)
+        .slice(0, 2)
+        .map(text => `${probeNames[index]}: ${text}`),
+    )
+    expect(mismatches).toEqual([])
+    expect(onDelay).toHaveBeenCalled()
   },
   180_000,
 )
