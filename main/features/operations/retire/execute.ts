@@ -6,7 +6,13 @@ import { pluralize } from '#shared/text/index.ts'
 import { sendConcurrently } from '../execute.ts'
 import { listKind } from '../listing.ts'
 import { type OperationContext, operationError, readTarget, type Target } from '../targets.ts'
+import { findAdmissionChanges, lossError } from './losses.ts'
 import { getManagersOf, listAll, type Retirement } from './versions.ts'
+
+interface RewriteContext extends OperationContext {
+  /** The messages about losses that the user confirmed in the review. */
+  readonly acceptedLosses: ReadonlySet<string>
+}
 
 export const maxRewritesPerSecond = 100
 const batchSize = 50
@@ -22,9 +28,10 @@ export function createRetireExecutor(
   planCtx: OperationContext,
   retirement: Retirement,
   objects: readonly Target[],
+  acceptedLosses: ReadonlySet<string>,
 ): Executor {
   return async (run, steps, signal, indices) => {
-    const ctx = { ...planCtx, signal }
+    const ctx: RewriteContext = { ...planCtx, signal, acceptedLosses }
     const rewriteIndices = indices.filter(index => index < objects.length)
     if (!(await rewriteAll(ctx, run, retirement, objects, rewriteIndices))) return
     const checkClients = (): Promise<void> => assertVersionUnused(ctx, retirement)
@@ -44,7 +51,7 @@ export function createRetireExecutor(
 
 /** Returns false if it stopped early. */
 async function rewriteAll(
-  ctx: OperationContext,
+  ctx: RewriteContext,
   run: RunHandle,
   retirement: Retirement,
   objects: readonly Target[],
@@ -71,7 +78,23 @@ async function rewriteAll(
   return true
 }
 
-async function rewrite(ctx: OperationContext, run: RunHandle, index: number, target: Target): Promise<void> {
+async function rewrite(ctx: RewriteContext, run: RunHandle, index: number, target: Target): Promise<void> {
+  // After a cancellation, the run must still wait for the other rewrites in flight.
+  const isSafe = await checkStep(ctx, run, index, () => assertContentKept(ctx, target)).catch(
+    ignoreErrors('cancelled'),
+  )
+  if (isSafe) await sendRewrite(run, index, target)
+  if (run.getPhase(index) !== 'done' && (await isDeleted(ctx, target)))
+    run.setState(index, { phase: 'done', note: 'The object was deleted after the review.' })
+}
+
+/** The object or the admission configuration may have changed since the review. */
+async function assertContentKept(ctx: RewriteContext, target: Target): Promise<void> {
+  const unreviewed = (await findAdmissionChanges(ctx, target)).filter(loss => !ctx.acceptedLosses.has(loss))
+  if (unreviewed.length > 0) throw lossError(unreviewed)
+}
+
+async function sendRewrite(run: RunHandle, index: number, target: Target): Promise<void> {
   try {
     const { response } = await run.send(index)
     // A conversion failure inside field management does not fail the request.
@@ -81,9 +104,8 @@ async function rewrite(ctx: OperationContext, run: RunHandle, index: number, tar
         note: 'The object has no managedFields after the rewrite. Apply its manifest again to restore ownership.',
       })
   } catch (error) {
+    // The step's state has the error.
     if (!isAppError(error)) throw error
-    if (await isDeleted(ctx, target))
-      run.setState(index, { phase: 'done', note: 'The object was deleted after the review.' })
   }
 }
 

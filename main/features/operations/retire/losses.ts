@@ -2,12 +2,12 @@ import { sendDryRun } from '#main/features/writes/plan/dryRun.ts'
 import { prune } from '#shared/apiserver/schema/prune.ts'
 import type { StructuralSchema } from '#shared/apiserver/schema/structuralSchema.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
-import { compare, listChanges } from '#shared/diff/index.ts'
-import { isAppError } from '#shared/errors/index.ts'
+import { type Change, compare, listChanges } from '#shared/diff/index.ts'
+import { type AppError, isAppError } from '#shared/errors/index.ts'
 import { formatPath, isMapping, type Json } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 import { patchRequest } from '../requests.ts'
-import type { OperationContext, Target } from '../targets.ts'
+import { type OperationContext, operationError, readTarget, type Target } from '../targets.ts'
 import { migrateOwnership, type ObjectViews } from './ownership.ts'
 import { listAll, type Retirement } from './versions.ts'
 
@@ -20,6 +20,7 @@ export interface Rewrite extends Target {
 }
 
 const dryRunConcurrency = 8
+const maxDryRunAttempts = 5
 /** More dry runs would delay the review by minutes. */
 export const maxAdmissionChecks = 5000
 
@@ -49,11 +50,7 @@ export async function inspectRewrites(
         losses.push(...(await findDataLoss(ctx, retirement, copy)))
     let denial = ''
     try {
-      const fields = index < maxAdmissionChecks ? await findDryRunChanges(ctx, target) : []
-      if (fields.length > 0)
-        losses.push(
-          `Admission overwrites ${formatFields(fields)} in a rewrite. Check the mutating policies and webhooks.`,
-        )
+      if (index < maxAdmissionChecks) losses.push(...(await findAdmissionChanges(ctx, target)))
     } catch (error) {
       if (!isAppError(error) || ctx.signal.aborted) throw error
       if (error.body.kind !== 'gone') denial = error.message
@@ -61,6 +58,9 @@ export async function inspectRewrites(
     return { ...target, views, losses, denial }
   })
 }
+
+export const lossError = (losses: readonly string[]): AppError =>
+  operationError('LossyRewrite', losses.join(' '))
 
 export function findOwnershipLoss(
   retirement: Retirement,
@@ -86,7 +86,7 @@ async function findDataLoss(
 ): Promise<readonly string[]> {
   try {
     const fields = hasWebhook
-      ? await findDryRunChanges(ctx, copy)
+      ? (await findDryRunChanges(ctx, copy)).filter(({ kind }) => kind !== 'added').map(toField)
       : prune(copy.object as unknown as Json, storage.schema).prunedPaths
     if (fields.length === 0) return []
     return [
@@ -98,24 +98,39 @@ async function findDataLoss(
   }
 }
 
-/** A dry run of an empty patch passes through admission, and converts to the storage version and back. */
-async function findDryRunChanges(
-  { api, signal }: OperationContext,
-  copy: Target,
+/** @throws AppError if the dry run fails */
+export async function findAdmissionChanges(
+  ctx: OperationContext,
+  target: Target,
 ): Promise<readonly string[]> {
-  const request = patchRequest(copy, 'check a rewrite', 'merge', {})
-  // Every served version of a CRD supports dry runs.
-  const { result } = await sendDryRun(
-    api,
-    request,
-    { assertDryRunSupported: () => Promise.resolve() },
-    signal,
+  const byVerb = Map.groupBy(await findDryRunChanges(ctx, target), ({ kind }) =>
+    kind === 'added' ? 'adds' : 'overwrites',
   )
-  // Another client has already stored the object in the storage version.
-  if (result !== null && result.metadata.resourceVersion !== copy.object.metadata.resourceVersion) return []
-  return listChanges(compare(copy.object, result))
-    .filter(({ kind, path }) => kind !== 'added' && path[0] !== 'metadata')
-    .map(({ path }) => formatPath(path))
+  return [...byVerb].map(
+    ([verb, changes]) =>
+      `Admission ${verb} ${formatFields(changes.map(toField))} in a rewrite. Check the mutating policies and webhooks.`,
+  )
+}
+
+const toField = ({ path }: Change): string => formatPath(path)
+
+/** A dry run of an empty patch passes through admission, and converts to the storage version and back. */
+async function findDryRunChanges(ctx: OperationContext, target: Target): Promise<readonly Change[]> {
+  const request = patchRequest(target, 'check a rewrite', 'merge', {})
+  // Every served version of a CRD supports dry runs.
+  const deps = { assertDryRunSupported: () => Promise.resolve() }
+  for (let attempt = 0; attempt < maxDryRunAttempts; attempt++) {
+    const { object } = attempt === 0 ? target : await readTarget(ctx, target.ref)
+    const { result } = await sendDryRun(ctx.api, request, deps, ctx.signal)
+    if (result?.metadata.resourceVersion === object.metadata.resourceVersion)
+      return listChanges(compare(object, result)).filter(
+        ({ path }) => !(path[0] === 'metadata' && (path[1] === 'managedFields' || path[1] === 'generation')),
+      )
+  }
+  throw operationError(
+    'Unreadable',
+    'Could not check the rewrite, because the object keeps changing. Try again.',
+  )
 }
 
 /** Validation ratcheting accepts an unchanged value of the wrong type, but field management fails on it. */

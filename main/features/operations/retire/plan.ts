@@ -1,6 +1,5 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
-import type { AppError } from '#shared/errors/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
@@ -8,7 +7,7 @@ import { replaceIfUnchanged } from '../patches.ts'
 import { consequenceIfAny, createConsequence, type Planner, patchRequest, warningIf } from '../requests.ts'
 import { operationError } from '../targets.ts'
 import { createRetireExecutor, maxRewritesPerSecond } from './execute.ts'
-import { findOwnershipLoss, inspectRewrites, maxAdmissionChecks, type Rewrite } from './losses.ts'
+import { findOwnershipLoss, inspectRewrites, lossError, maxAdmissionChecks, type Rewrite } from './losses.ts'
 import { migrateOwnership } from './ownership.ts'
 import { getManagersOf, listAll, type Retirement, readRetirement } from './versions.ts'
 
@@ -39,7 +38,7 @@ export const planRetireVersion: Planner<'retireVersion'> = async (ctx, targets, 
       'NothingToDo',
       `Nothing to retire: ${version} is not served, stored or used in managedFields.`,
     )
-  const isLossy = allowLoss && rewrites.some(({ losses }) => losses.length > 0)
+  const acceptedLosses = new Set(allowLoss ? rewrites.flatMap(({ losses }) => losses) : [])
   return {
     title: `Retire ${version} of ${crd.ref.name}`,
     requests,
@@ -48,10 +47,11 @@ export const planRetireVersion: Planner<'retireVersion'> = async (ctx, targets, 
       ...describeLosses(rewrites, allowLoss),
       ...describeSteps(retirement, rewrites),
     ],
-    confirmation: isLossy
-      ? { text: version, reason: 'Lost data and field ownership cannot be restored by an undo.' }
-      : null,
-    execute: createRetireExecutor(ctx, retirement, rewrites),
+    confirmation:
+      acceptedLosses.size > 0
+        ? { text: version, reason: 'Lost data and field ownership cannot be restored by an undo.' }
+        : null,
+    execute: createRetireExecutor(ctx, retirement, rewrites, acceptedLosses),
   }
 }
 
@@ -90,8 +90,6 @@ function buildRewrite(
     },
   )
 }
-
-const lossError = (losses: readonly string[]): AppError => operationError('LossyRewrite', losses.join(' '))
 
 function buildCrdChanges({ crd, version, versions, storedVersions }: Retirement): readonly PlannedRequest[] {
   const preconditions = [
@@ -167,7 +165,7 @@ function describeSteps(
     ),
     ...warningIf(
       rewrites.length > maxAdmissionChecks,
-      `Only ${pluralize(maxAdmissionChecks, 'rewrite')} had a dry run. Admission may deny or change the others.`,
+      `Only ${pluralize(maxAdmissionChecks, 'rewrite')} had a dry run. The others are checked during the run, and fail if admission denies or changes them.`,
     ),
     ...notes.filter(note => note !== false).map(note => createConsequence('info', note)),
   ]
