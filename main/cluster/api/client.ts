@@ -26,6 +26,7 @@ export function createApi(session: ClusterSession, { clock }: { readonly clock: 
   const discovery = new DiscoveryCache(session, clock)
   const schemas = new OpenApiSchemas(session)
   const getResources = (): readonly ResourceInfo[] => discovery.value.get().resources
+  discovery.value.subscribe(({ resources }) => session.ownReads.setServedResources(resources))
   return {
     context: session.context,
     session,

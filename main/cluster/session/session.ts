@@ -7,8 +7,8 @@ import { Channels } from './channels.ts'
 import type { Credentials } from './credentialProvider.ts'
 import { isConnectionLost, toErrorBody, toNetworkError } from './failure.ts'
 import { createPluginPathLoader } from './loginShell.ts'
-import { markOwnRead } from './markOwnRead.ts'
 import type { SessionOptions } from './options.ts'
+import { OwnReads } from './ownReads.ts'
 import { isReachable, readUserName, readVersion } from './probe.ts'
 import { raceWithAbort } from './raceWithAbort.ts'
 import { isReadOnly } from './readOnly.ts'
@@ -54,6 +54,7 @@ class Session implements OwnedSession {
   readonly lastError = new Observable<AppErrorBody | null>(null)
   lastResponseAt = Number.NEGATIVE_INFINITY
   readonly #options: SessionOptions
+  readonly ownReads = new OwnReads()
   readonly #stats = new RequestStats()
   readonly #pluginPath: () => Promise<string>
   #target: SessionTarget
@@ -134,7 +135,7 @@ class Session implements OwnedSession {
       this.isReadOnly,
       ownValue(this.#options.settings.value.get().prometheus, this.context),
     )
-    const response = await this.#runIfOpen(request, () => this.#send(markOwnRead(request)))
+    const response = await this.#runIfOpen(request, () => this.#send(this.ownReads.mark(request)))
     this.lastResponseAt = this.#options.clock.elapsed()
     this.#reconnectIfRecovered()
     this.#measureClockSkew(response)
@@ -375,8 +376,10 @@ class Session implements OwnedSession {
     const { method, path, query = {} } = request
     const recording = this.#options.recorder?.begin({ context: this.context, method, path, query, isStream })
     const stopCounting = this.#stats.begin(isStream)
+    const stopTracking = this.ownReads.track(request)
     const onFinish = (): void => {
       stopCounting()
+      stopTracking()
       recording?.onEnd(null)
     }
     try {

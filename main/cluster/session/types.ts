@@ -3,6 +3,7 @@ import type { ReadonlyObservable, Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ConnectionStats, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import type { OwnReads } from './ownReads.ts'
 
 /** A cluster from a kubeconfig, or the in-memory API server on a local socket. */
 export type SessionTarget =
@@ -138,6 +139,7 @@ export interface ClusterSession {
   readonly lastError: ReadonlyObservable<AppErrorBody | null>
   /** When a request last succeeded, from `Clock.elapsed`. */
   readonly lastResponseAt: number
+  readonly ownReads: OwnReads
   getStats(): ConnectionStats
   close(): void
 }

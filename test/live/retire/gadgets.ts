@@ -172,6 +172,13 @@ export class Gadgets {
     return listAt(await this.send('GET', `${this.path('v1')}?limit=10000`), 'items') as readonly KubeObject[]
   }
 
+  /** Returns a function that closes the watch. */
+  async watch(version: string): Promise<() => Promise<void>> {
+    const response = await fetch(`${this.#apiUrl}${this.path(version)}?watch=true`)
+    if (!response.ok) throw new Error(await response.text())
+    return async () => response.body?.cancel()
+  }
+
   apply(version: string, name: string, manager: string, spec: object): Promise<KubeObject> {
     const object = { apiVersion: `${this.group}/${version}`, kind: 'Gadget', metadata: { name }, spec }
     return this.send(

@@ -1,9 +1,11 @@
 /** Retires CRD versions on a real API server. */
+
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { Plan, Run } from '#shared/ipc/index.ts'
 import { parseJsonExact } from '#shared/kube/index.ts'
 import { isSoak } from '../../support/soak.ts'
@@ -247,11 +249,23 @@ describe.concurrent('data loss', () => {
     await expectRetired(gadgets, await execute(allowed), field)
   })
 
-  it('blocks a rewrite that a mutating policy would change', async () => {
-    const gadgets = await server.create('mutated', { count: 30 })
+  it.each([
+    ['spec', 'op: "replace", path: "/spec/size", value: 99', 'overwrites spec.size'],
+    ['label', 'op: "add", path: "/metadata/labels/tier", value: "basic"', 'overwrites metadata.labels.tier'],
+    ['finalizer', 'op: "remove", path: "/metadata/finalizers"', 'overwrites metadata.finalizers'],
+    [
+      'annotation',
+      'op: "add", path: "/metadata/annotations", value: {"a": "b"}',
+      'adds metadata.annotations',
+    ],
+  ])('blocks a rewrite that a mutating policy would change: %s', async (name, patch, message) => {
+    const gadgets = await server.create(`mutated-${name}`, { count: 26 })
+    const plannedEarlier = await plan(gadgets)
+    const metadata = { labels: { tier: 'gold' }, finalizers: ['example.com/keep'] }
+    await gadgets.patch('v1', 'g0025', 'editor', { metadata })
     const rule = { ...createRule(['*'], gadgets.group), operations: ['UPDATE'], resourceNames: ['g0025'] }
     const base = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: gadgets.group } }
-    const jsonPatch = { expression: '[JSONPatch{op: "replace", path: "/spec/size", value: 99}]' }
+    const jsonPatch = { expression: `[JSONPatch{${patch}}]` }
     const spec = {
       matchConstraints: { resourceRules: [rule] },
       reinvocationPolicy: 'Never',
@@ -262,13 +276,16 @@ describe.concurrent('data loss', () => {
       { ...base, kind: 'MutatingAdmissionPolicyBinding', spec: { policyName: gadgets.group } },
     )
     await sharedCluster().apply(manifest)
-    const before = await gadgets.list()
+    const before = await readContent(gadgets)
     await eventually('the policy takes effect', async () =>
-      noticesOf(await plan(gadgets)).includes('Admission overwrites spec.size'),
+      noticesOf(await plan(gadgets)).includes(`Admission ${message}`),
     )
     await execute(await plan(gadgets))
-    expect((await gadgets.list()).map(item => item.spec)).toEqual(before.map(item => item.spec))
+    expect(reasonsOf(await execute(plannedEarlier))).toContain('LossyRewrite')
+    expect(await readContent(gadgets)).toEqual(before)
     expect(await gadgets.versions()).toEqual(untouched)
+    expect((await execute(await plan(gadgets, { allowLoss: true }))).phase).toBe('done')
+    expect(await readContent(gadgets)).not.toEqual(before)
     await sharedCluster().kubectl(['delete', '-f', '-'], { input: manifest })
   })
 
@@ -294,6 +311,30 @@ describe.concurrent('data loss', () => {
       ).toMatchObject({ code: 0 })
     expect(await read()).toBe(before)
   })
+})
+
+it('reviews the watches of other clients, but not its own', async () => {
+  const gadgets = await server.create('watched', withoutColor)
+  const { engine, context } = app
+  const { id, steps } = await plan(gadgets, { allowLoss: true })
+  const readCodes = async (): Promise<readonly string[] | undefined> => {
+    const impact = await waitForSettled(
+      notify => engine.handlers['impact.ofPlan']({ plan: id, steps: [...steps.keys()] }, notify),
+      ({ crds }) => crds?.isDone === true,
+      signal,
+    )
+    return impact.crds?.dependents.map(({ code }) => code)
+  }
+  const ownWatch = await engine.contexts.get(context).session.request({
+    method: 'GET',
+    path: gadgets.path('v1alpha1'),
+    query: { watch: true },
+    purpose: 'watch gadgets',
+  })
+  onTestFinished(() => ownWatch.dispose())
+  expect(await readCodes()).not.toContain('watched-removed-api')
+  onTestFinished(await gadgets.watch('v1alpha1'))
+  expect(await readCodes()).toContain('watched-removed-api')
 })
 
 describe.concurrent('ownership', () => {

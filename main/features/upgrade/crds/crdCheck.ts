@@ -17,6 +17,7 @@ import { findDependents } from './dependents.ts'
 import type { Job, RunJob } from './jobs.ts'
 import { mergeIssues } from './objectNotes.ts'
 import { findOrphans } from './ownerReferences.ts'
+import { findReaders } from './readers.ts'
 import { getRemovals, type Removals } from './removals.ts'
 import { pendingReport, toCrdReport } from './report.ts'
 
@@ -66,10 +67,12 @@ export class CrdCheck {
       this.#worker.close()
     }
     this.#findings.dependents.unshift(
+      // First, because the API server may still count a watch that a later check has just closed.
+      ...(await findReaders(this.#check, this.#removals)),
       ...(await findDependents(this.#check, this.#removals)),
       ...(await findOrphans(this.#check, this.#possibleOwners)),
     )
-    return toCrdReport(this.#findings, [...this.#check.incomplete])
+    return toCrdReport(this.#findings, [...this.#check.incomplete], !this.#check.isSnapshot)
   }
 
   async #checkCrd(after: KubeObject): Promise<void> {

@@ -7,6 +7,8 @@ export interface Removals {
   readonly group: string
   readonly kind: string
   readonly resource: string
+  /** Whether the current CRD has changed since its creation, so that another version may have been preferred. */
+  readonly wasEdited: boolean
   readonly before: CrdVersions
   readonly after: CrdVersions
   /** The versions that are removed or no longer served. */
@@ -26,6 +28,7 @@ export function getRemovals(before: KubeObject, after: KubeObject, changes: read
     group: textAt(before, 'spec', 'group'),
     kind: textAt(before, 'spec', 'names', 'kind'),
     resource: textAt(before, 'spec', 'names', 'plural'),
+    wasEdited: before.metadata.generation !== 1,
     before: getCrdVersions(before),
     after: getCrdVersions(after),
     versions: changes.flatMap(({ type, version }) =>

@@ -1,4 +1,5 @@
 import { isBreakingEffect, mergeVersions } from '#shared/apiserver/crd/grouping.ts'
+import type { CrdChange } from '#shared/apiserver/crd/types.ts'
 import type { CrdFindings, CrdReport, UpgradeVerdict } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
@@ -19,13 +20,21 @@ export const pendingReport: CrdReport = {
 /** Changes that can break a client without leaving a trace in the objects, so their use is unknown. */
 const clientChangeTypes = /^(shortName|category|selectableField|name|subresource|conversion|unknown)/
 
-export function toCrdReport(findings: CrdFindings, incomplete: readonly string[]): CrdReport {
-  const [tone, headline] = summarize(findings, incomplete.length === 0)
+export function toCrdReport(
+  findings: CrdFindings,
+  incomplete: readonly string[],
+  areReadersChecked: boolean,
+): CrdReport {
+  const [tone, headline] = summarize(findings, incomplete.length === 0, areReadersChecked)
   const changes = findings.changes.toSorted((a, b) => Number(b.isBreaking) - Number(a.isBreaking))
   return { ...findings, changes, isDone: true, tone, headline, incomplete }
 }
 
-function summarize(findings: CrdFindings, isComplete: boolean): [UpgradeVerdict['tone'], string] {
+function summarize(
+  findings: CrdFindings,
+  isComplete: boolean,
+  areReadersChecked: boolean,
+): [UpgradeVerdict['tone'], string] {
   const { rejections, objects, dependents, newCrds, checked } = findings
   const changes = mergeVersions(findings.changes)
   const rejectedCount = new Set(rejections.map(({ crd }) => crd)).size
@@ -44,7 +53,10 @@ function summarize(findings: CrdFindings, isComplete: boolean): [UpgradeVerdict[
   if (dependents.length > 0)
     return ['warning', `${breaking}, ${pluralize(dependents.length, 'dependent')} to review`]
   if (objects.length > 0) return ['warning', `Changes default values in ${formatShare(objects.length)}`]
-  if (changes.some(({ type, isBreaking }) => isBreaking && clientChangeTypes.test(type)))
+  const hasUnknownUse = ({ type }: Pick<CrdChange, 'type'>): boolean =>
+    clientChangeTypes.test(type) ||
+    (!areReadersChecked && (type === 'versionRemoved' || type === 'versionUnserved'))
+  if (changes.some(change => change.isBreaking && hasUnknownUse(change)))
     return ['warning', `${breaking}, no objects affected. Check your clients.`]
   if (breakingCount > 0) return ['warning', `${breaking}, none in use`]
   if (changes.length > 0) return ['good', `${pluralize(changes.length, 'change')}, none breaking`]

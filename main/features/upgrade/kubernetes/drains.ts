@@ -1,5 +1,7 @@
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { getFailureReason } from '#shared/admission/health/health.ts'
+import type { WebhookHealth } from '#shared/admission/health/types.ts'
+import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { type Rule, ruleMatches } from '#shared/admission/model/rules.ts'
 import { getSkipReason } from '#shared/apiserver/eviction/filters.ts'
 import { evaluateEviction } from '#shared/apiserver/eviction/pdb.ts'
@@ -45,14 +47,25 @@ function matches(rules: readonly Rule[], request: typeof eviction): boolean {
   )
 }
 
+/** Why a webhook that is not known to block drains may still do so. */
+function findGap(
+  { path: { service }, matchScope }: WebhookEntry,
+  health: WebhookHealth | undefined,
+): string | undefined {
+  const error = service?.error ?? service?.slicesError
+  if (error) return error.message
+  if (health?.needsTest) return `Its status is not verified: ${health.reason}.`
+  return service?.ready === 1 && matchScope.namespaces === null ? 'Could not load the namespaces.' : undefined
+}
+
 export async function* checkDrainAdmission(
   check: Check,
   ruleSets: readonly RuleSet[],
 ): AsyncGenerator<UpgradeIssue> {
   const { api, views, signal } = check
-  const { webhooks: health } = await waitForSettled(
+  const { webhooks: health, pendingCount } = await waitForSettled(
     notify => views['admission.findings']({ context: api.context }, notify),
-    ({ pendingCount }) => pendingCount === 0,
+    view => view.pendingCount === 0,
     signal,
   )
   for (const { object, subject, rules, webhook: entry, policy } of ruleSets) {
@@ -62,10 +75,8 @@ export async function* checkDrainAdmission(
     )
     if (request === undefined) continue
     if (entry?.webhook.failurePolicy.value === 'Fail') {
-      const failure = getFailureReason(
-        entry,
-        health.find(({ id }) => id === entry.id),
-      )
+      const status = health.find(({ id }) => id === entry.id)
+      const failure = getFailureReason(entry, status)
       if (failure !== undefined) {
         const reason = `${subject} is failing (${failure}). With failurePolicy Fail, it blocks ${request.purpose}.`
         yield { code: 'webhook-blocks-drain', object, reason, isBreaking: true }
@@ -76,8 +87,8 @@ export async function* checkDrainAdmission(
         yield { code: 'webhook-blocks-drain', object, reason, isBreaking: true }
         continue
       }
-      if (entry.path.service?.error)
-        check.incomplete.add(`${subject} may block drains. ${entry.path.service.error.message}`)
+      const gap = pendingCount > 0 ? 'Timed out checking its status.' : findGap(entry, status)
+      if (gap !== undefined) check.incomplete.add(`${subject} may block drains. ${gap}`)
     }
     const canDeny = entry !== undefined || policy?.bindings.some(({ actions }) => actions.includes('Deny'))
     if (request === eviction && canDeny) {
