@@ -27,6 +27,8 @@ export function getListError(list: ObjectListState): AppErrorBody | null {
 /** The load state of a kind that a view depends on, for banners and empty states. */
 export interface SourceLoadState {
   readonly kind: string
+  /** The kind adds no items to the result, but the status of an item can depend on it. */
+  readonly isDetail?: boolean
   readonly state: 'loading' | 'live' | 'stale' | 'unreadable' | 'notServed'
   /** Present with `stale`: when the list was last current, in milliseconds since the epoch. */
   readonly since?: number

@@ -1,7 +1,12 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type { GroupKind } from '#shared/kinds/index.ts'
-import { type ContextId, type ObjectListState, parseApiVersion } from '#shared/kube/index.ts'
+import {
+  type ContextId,
+  type ObjectListState,
+  parseApiVersion,
+  type SourceLoadState,
+} from '#shared/kube/index.ts'
 import { missingKindState } from './loadState.ts'
 import type { LiveQuery, WatchSet } from './watchSet.ts'
 
@@ -49,4 +54,21 @@ export function createSources(api: ApiClient, watchSet: WatchSet, now: number): 
     },
     now,
   }
+}
+
+/** Adds every kind that `read` is still waiting for to the `sources` of its result. */
+export function trackLoadingKinds<Value extends { readonly sources: readonly SourceLoadState[] }>(
+  sources: Sources,
+  read: (sources: Sources) => Value,
+): Value {
+  const kinds = new Set<string>()
+  const value = read(
+    mapSources(sources, (list, { kind }) => {
+      if (list.state === 'loading') kinds.add(kind)
+      return list
+    }),
+  )
+  for (const { kind, state } of value.sources) if (state === 'loading') kinds.delete(kind)
+  const loading = [...kinds].map((kind): SourceLoadState => ({ kind, state: 'loading', isDetail: true }))
+  return { ...value, sources: [...value.sources, ...loading] }
 }

@@ -1,6 +1,6 @@
 /** Lists the CRD conversion webhooks and aggregated API servers that the API server calls. */
 
-import type { Sources } from '#main/cluster/live/index.ts'
+import { type Sources, trackLoadingKinds } from '#main/cluster/live/index.ts'
 import {
   type BackendEntry,
   type BackendInventory,
@@ -21,6 +21,10 @@ import type { BundleDecoder } from './bundle.ts'
 import { readBackendHealth } from './webhooks.ts'
 
 export function readBackends(sources: Sources, decodeCa: BundleDecoder): BackendInventory {
+  return trackLoadingKinds(sources, tracked => buildInventory(tracked, decodeCa))
+}
+
+function buildInventory(sources: Sources, decodeCa: BundleDecoder): BackendInventory {
   const crds = sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition')
   const apiServices = sources.readKind('apiregistration.k8s.io', 'APIService')
   const toEntry = (type: BackendEntry['type'], object: KubeObject, clientConfig: unknown): BackendEntry => ({

@@ -1,4 +1,4 @@
-import type { Sources } from '#main/cluster/live/index.ts'
+import { type Sources, trackLoadingKinds } from '#main/cluster/live/index.ts'
 import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
 import { createEngineCluster } from '#shared/policy/catalog/engines/problems.ts'
@@ -13,6 +13,14 @@ import { readWebhookInputs } from './webhooks.ts'
 
 /** The policies of all engines. Webhooks are read only if Kyverno or Gatekeeper has policies. */
 export function readCatalog(
+  sources: Sources,
+  decodeCaBundle: BundleDecoder,
+  getFindings: () => FindingsView | undefined,
+): PolicyCatalog {
+  return trackLoadingKinds(sources, tracked => buildCatalog(tracked, decodeCaBundle, getFindings))
+}
+
+function buildCatalog(
   sources: Sources,
   decodeCaBundle: BundleDecoder,
   getFindings: () => FindingsView | undefined,

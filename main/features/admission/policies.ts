@@ -1,4 +1,4 @@
-import type { Sources } from '#main/cluster/live/index.ts'
+import { type Sources, trackLoadingKinds } from '#main/cluster/live/index.ts'
 import {
   buildPolicyInventory,
   type PolicyInventory,
@@ -19,7 +19,7 @@ export const isAdmissionKind = (kind: string): boolean =>
 
 /** Builds the policy inventory. Reads only the parameter objects that bindings reference. */
 export function readPolicies(sources: Sources): PolicyInventory {
-  return buildPolicyInventory(readPolicySnapshot(sources))
+  return trackLoadingKinds(sources, tracked => buildPolicyInventory(readPolicySnapshot(tracked)))
 }
 
 export function readPolicySnapshot(sources: Sources): PolicySnapshot {

@@ -1,4 +1,4 @@
-import type { Sources } from '#main/cluster/live/index.ts'
+import { type Sources, trackLoadingKinds } from '#main/cluster/live/index.ts'
 import {
   type Backend,
   type BackendHealth,
@@ -15,7 +15,9 @@ const admissionGroup = 'admissionregistration.k8s.io'
 
 /** Builds the webhook inventory. Reads Services and EndpointSlices only in the webhooks' namespaces. */
 export function readWebhooks(sources: Sources, decodeCaBundle: BundleDecoder): WebhookInventory {
-  return buildWebhookInventory(readWebhookInputs(sources, decodeCaBundle))
+  return trackLoadingKinds(sources, tracked =>
+    buildWebhookInventory(readWebhookInputs(tracked, decodeCaBundle)),
+  )
 }
 
 export function readWebhookInputs(sources: Sources, decodeCaBundle: BundleDecoder): WebhookInputs {

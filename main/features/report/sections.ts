@@ -45,7 +45,8 @@ const readAdmissionFindings = (read: Read, context: ContextId): Promise<Findings
 
 async function readPolicies(read: Read, context: ContextId): Promise<Section> {
   // The status of policies and webhooks depends on the findings.
-  const health = new Map((await readAdmissionFindings(read, context)).webhooks.map(item => [item.id, item]))
+  const findings = await readAdmissionFindings(read, context)
+  const health = new Map(findings.webhooks.map(item => [item.id, item]))
   const catalog = await read('admission.catalog', { context }, isLoaded)
   const { webhooks, sources } = await read('admission.webhooks', { context }, isLoaded)
   const toRow = (name: string, policy: CatalogPolicy, status: string): readonly string[] => [
@@ -63,6 +64,7 @@ async function readPolicies(read: Read, context: ContextId): Promise<Section> {
     rows: [['Name', 'Engine', 'Status', 'Action', 'Resources', 'Coverage'], ...rows],
     gaps: [
       ...getSourceGaps([...catalog.sources, ...sources]),
+      ...(areFindingsSettled(findings) ? [] : ['Timed out checking the status of policies and webhooks.']),
       ...unread.map(({ name }) => `Could not check the parameter of binding ${name}.`),
       ...(catalog.isPartial ? ['The cluster may have policies that the snapshot does not include.'] : []),
     ],

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Age, Banner, EmptyState } from '#renderer/components/ui/index.ts'
+import { Age, Banner, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
@@ -11,7 +11,7 @@ interface SourceBannersProps extends ContextProps {
   readonly error: AppErrorBody | null
 }
 
-/** Banners for a lost connection and for kinds that are forbidden, failed to load or are not served. */
+/** Banners for a lost connection and for kinds that are slow, forbidden, failed to load or are not served. */
 export function SourceBanners({ context, sources, error }: SourceBannersProps) {
   const isDisconnected = useIsDisconnected(context)
   const stale = sources.filter(source => source.state === 'stale')
@@ -21,8 +21,10 @@ export function SourceBanners({ context, sources, error }: SourceBannersProps) {
   const notInSnapshot = unreadable.filter(source => isNotInSnapshot(source.error))
   const failed = unreadable.filter(source => !forbidden.includes(source) && !notInSnapshot.includes(source))
   const notServed = sources.filter(source => source.state === 'notServed')
+  const loading = sources.filter(source => source.state === 'loading')
   return (
     <>
+      {loading.length > 0 && <LoadingBanner sources={loading} />}
       {error !== null && <Banner tone="bad">{error.message} The data may be out of date.</Banner>}
       {stale.length > 0 && !isDisconnected && (
         <Banner tone="warning">
@@ -58,6 +60,16 @@ export function SourceBanners({ context, sources, error }: SourceBannersProps) {
         </Banner>
       )}
     </>
+  )
+}
+
+/** A banner for a shorter wait would only shift the layout. */
+const loadingBannerDelayMs = 2000
+
+function LoadingBanner({ sources }: Pick<SourceBannersProps, 'sources'>): ReactNode {
+  if (!useDelay(loadingBannerDelayMs)) return null
+  return (
+    <Banner tone="unknown">Still loading {formatKinds(sources)} objects. The results are incomplete.</Banner>
   )
 }
 

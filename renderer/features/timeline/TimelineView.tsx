@@ -54,7 +54,14 @@ export function TimelineView(props: ContextProps & Readonly<Record<'since' | 'pr
         <Button isPending={value?.isLoading === true} onPress={() => setRefreshCount(refreshCount + 1)}>
           Refresh
         </Button>
-        <span className="hint-text">Read {value?.readAt ? <TimeAgo since={value.readAt} /> : '…'}</span>
+        <span className="hint-text">
+          {value?.isLoading && 'Loading changes…'}
+          {value?.isLoading === false && (
+            <>
+              Read <TimeAgo since={value.readAt} />
+            </>
+          )}
+        </span>
         {problem && <Button onPress={() => show('', '')}>Show all changes</Button>}
       </div>
       <div className={styles.notes}>

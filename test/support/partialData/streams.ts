@@ -131,8 +131,8 @@ export const streamProbes: readonly Probe[] = [
         isFromManifest: false,
       },
     }),
-    ({ endpoint, path: { service } }) =>
-      ![service?.state, service?.slicesState].includes('loading') && {
+    ({ endpoint }) =>
+      !endpoint.label.endsWith('…') && {
         claims: { endpoint: endpoint.tone },
         gaps: [],
       },

@@ -26,7 +26,9 @@ export function useCoverage(context: ContextId): CoverageState {
       ({ state }) => state !== 'notServed',
     )
     const sources = [...new Map(servedSources.map(source => [source.kind, source])).values()]
-    const isLoading = servedSources.some(({ kind, state }) => state === 'loading' && kind !== 'Parameter')
+    const isLoading = servedSources.some(
+      ({ kind, state, isDetail }) => state === 'loading' && !isDetail && kind !== 'Parameter',
+    )
     const rows = isLoading ? null : buildCoverageRows(context, catalog, webhooks, statuses)
     return { rows, namespaces: catalog.namespaces, sources, error }
   }, [context, catalog, webhooks, statuses, error])

@@ -10,7 +10,7 @@ import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { type ContextId, isLoading } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
@@ -32,7 +32,7 @@ const defaultSort = { column: 'Status', descending: false }
 export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNode {
   const { value, error } = useStream('admission.catalog', { context })
   const hasWaited = useDelay(maxWaitMs)
-  if (value === null || (!hasWaited && value.sources.some(({ state }) => state === 'loading')))
+  if (value === null || (!hasWaited && isLoading(value.sources)))
     return <LoadingOrError noun="policies" error={error} />
   return (
     <div className={styles.view}>
@@ -124,7 +124,7 @@ function PolicyBody({ context, catalog, urlSelection, isOutdated }: PolicyBodyPr
       )}
       <PolicyToolbar
         {...{ context, catalog, filter }}
-        countText={`${rows.length} of ${allRows.length}`}
+        countText={isLoading(catalog.sources) ? 'Loading…' : `${rows.length} of ${allRows.length}`}
         onChange={next => updateSelection({ filter: next })}
       />
       {filter.namespace !== '' && (

@@ -15,6 +15,7 @@ import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Finding } from '#shared/admission/findings/types.ts'
 import type { BackendEntry } from '#shared/admission/inventory/backendHealth.ts'
 import type { Column } from '#shared/ipc/index.ts'
+import { isLoading } from '#shared/kube/index.ts'
 import detailStyles from '../detail/Detail.module.css'
 import { ProblemList } from '../detail/ProblemList.tsx'
 
@@ -71,7 +72,9 @@ export function Backends({ context }: ContextProps): ReactNode {
       <div className={styles.toolbar}>
         <TextFilter label="Filter backends" value={filter} onChange={setFilter} />
         <span className={styles.gap} />
-        <span className={styles.hint}>{`${rows.length} of ${allRows.length}`}</span>
+        <span className={styles.hint}>
+          {isLoading(value.sources) ? 'Loading…' : `${rows.length} of ${allRows.length}`}
+        </span>
       </div>
       <SplitPane
         isExpandable
