@@ -1,6 +1,7 @@
 import { Agent, request as send } from 'undici'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ApiRequest, ApiResponse, ClusterSession } from '#main/cluster/session/index.ts'
+import { OwnReads } from '#main/cluster/session/ownReads.ts'
 import { Observable } from '#shared/async/index.ts'
 import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
 import type { Discovery, SessionPhase, SessionState } from '#shared/ipc/index.ts'
@@ -22,6 +23,7 @@ export const pods: ResourceInfo = {
 
 /** A minimal session for test servers, with one connection pool and no authentication flow. */
 export class TestSession implements ClusterSession {
+  readonly ownReads = new OwnReads()
   readonly context: string
   readonly state: Observable<SessionState>
   readonly lastError = new Observable(null)

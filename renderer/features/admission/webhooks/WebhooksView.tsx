@@ -18,6 +18,7 @@ import { useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { WebhookInventory, WebhookSelection } from '#shared/ipc/index.ts'
+import { isLoading } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { useUrlSelection } from '../useUrlSelection.ts'
@@ -201,7 +202,9 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
       <span className={styles.hint}>{formatWildcardHint(visible, filter)}</span>
       <span className={styles.gap} />
       <span className={styles.hint}>
-        {formatWebhookCount(visible.length, webhooks.length)} · {pluralize(configCount, 'configuration')}
+        {isLoading(inventory.sources)
+          ? 'Loading…'
+          : `${formatWebhookCount(visible.length, webhooks.length)} · ${pluralize(configCount, 'configuration')}`}
       </span>
     </div>
   )
