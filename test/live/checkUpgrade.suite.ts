@@ -1,7 +1,9 @@
 /** Runs `check-upgrade`, `diff` and `apply`, and confirms their predictions on the API server. */
+
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { beforeAll, describe, expect, it, vi } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { startProxy } from '../cluster/harness/index.ts'
 import { createKeyPair, startConversionWebhook } from '../support/realistic/conversion.ts'
 import { runHelm } from '../support/realistic/index.ts'
 import {
@@ -15,6 +17,7 @@ import {
 } from '../support/upgradeObjects.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { sharedCluster } from './sharedCluster.ts'
+import { startWriteHarness } from './writesEngine.ts'
 
 const runCli = warmCli()
 const eventually = (run: () => Promise<unknown>) => vi.waitFor(run, { timeout: 60_000, interval: 200 })
@@ -116,6 +119,19 @@ describe('Kubernetes upgrades', () => {
     ])
     expect(summarize(warnings)).toContain('admission-matches-eviction open')
   })
+
+  it('finds a webhook that must admit its only Pod, although its endpoints load slowly', async () => {
+    const cluster = sharedCluster()
+    const clientConfig = await cluster.webhook.createService('hooks', 'hook', '/')
+    await apply(webhookConfiguration('runtime', createRule(['v1'], '', 'pods'), clientConfig))
+    const proxy = await startProxy(cluster)
+    onTestFinished(() => proxy.stop())
+    await proxy.addFault({ action: 'delay', delayMs: 1000, match: { path: '/endpointslices' } })
+    const { stdout } = await runCli(['check-upgrade', '--to', '1.37', '--kubeconfig', proxy.kubeconfig], {
+      home: cluster.dir,
+    })
+    expect(stdout).toContain('has one replica and must admit its own Pods')
+  })
 })
 
 describe('CRD upgrades', () => {
@@ -171,6 +187,7 @@ describe('CRD upgrades', () => {
     expect(summarize((await check('-f -', unserved)).dependents)).toEqual([
       'field-manager red (warning)',
       'helm-removed-api gadgets',
+      'requested-removed-api gadgets.example.com (warning)',
       'rule-removed-api exact',
       'rule-unserved-api beta (warning)',
       'rule-unserved-api hook (warning)',
@@ -211,6 +228,37 @@ describe('CRD upgrades', () => {
     await apply(buildCrd(10, failing))
     await expectOutput('conversion webhook', 'get gadgets.v1beta1.converted.example.com large')
     expect(await check('-f -', buildCrd(5, failing))).toMatchObject({ code: 3, objects: [] })
+  })
+
+  it('finds the clients that read or watch a version, but not its own reads', async () => {
+    const group = 'readers.example.com'
+    const name = `gadgets.${group}`
+    const buildCrd = (unserved = '') => ({ ...gadgetCrd({ unserved, spec: { group } }), metadata: { name } })
+    const checkUnserved = () => check('-f -', buildCrd('v1beta1'))
+    await apply(buildCrd())
+    await eventually(async () =>
+      expect(await gatehouse(`get gadgets.v1beta1.${group}`)).toMatchObject({ code: 0 }),
+    )
+    expect(await checkUnserved()).toMatchObject({ code: 0, summary: '1 breaking change, none in use' })
+    const path = `/apis/${group}/v1beta1/gadgets`
+    await kubectl(`get --raw ${path}`)
+    expect(summarize((await checkUnserved()).dependents)).toEqual([`requested-removed-api ${name} (warning)`])
+    const { engine, context, stop } = await startWriteHarness(sharedCluster().kubeconfig)
+    onTestFinished(stop)
+    const watch = () =>
+      engine.contexts
+        .get(context)
+        .session.request({ method: 'GET', path, query: { watch: true }, purpose: 'watch gadgets' })
+    const firstWatch = await watch()
+    expect(await checkUnserved()).toMatchObject({ code: 1, dependents: [{ code: 'watched-removed-api' }] })
+    firstWatch.dispose()
+    // After an edit of the CRD, a single watch can be a leftover of the garbage collector.
+    await kubectl(`patch crd ${name} --type=merge -p {"spec":{"names":{"shortNames":["rd"]}}}`)
+    await watch()
+    expect(await checkUnserved()).toMatchObject({
+      code: 3,
+      incomplete: [expect.stringContaining('kube-controller-manager')],
+    })
   })
 
   it('is unknown if an unavailable API hides owner references', async () => {

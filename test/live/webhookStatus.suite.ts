@@ -1,11 +1,15 @@
 /** Webhook status and the Test action on a real API server, with and without access to /metrics. */
+
 import { readFileSync } from 'node:fs'
+import { setTimeout } from 'node:timers/promises'
 import { rootCertificates } from 'node:tls'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import type { WebhookTest } from '#shared/admission/health/types.ts'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { waitForSettled } from '#main/cluster/live/index.ts'
+import type { WebhookHealth, WebhookTest } from '#shared/admission/health/types.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
+import { startWriteHarness } from './writesEngine.ts'
 
 const resource = {
   group: 'admissionregistration.k8s.io',
@@ -80,6 +84,8 @@ beforeAll(async () => {
   )
   await cluster.apply(manifestWithCa(wrongCa))
   await vi.waitFor(async () => expect(await getIngressDryRunError()).toContain('x509'), { timeout: 10_000 })
+  // A single failure of unknown age does not make a webhook Failing.
+  await getIngressDryRunError()
   for (const user of ['admin', 'viewer'] as const) {
     const app = await startGatehouse({ kubeconfig: cluster.userKubeconfig(user) })
     sessions.set(user, { app, context: (await app.openContext()).id })
@@ -164,4 +170,84 @@ it('copies an existing custom resource, and sends only dry runs', async () => {
     const calls = await sharedCluster().webhook.requests(`/allow/${name}`)
     expect([...new Set(calls.map(({ review }) => review.request.dryRun))]).toEqual([true])
   }
+})
+
+interface SingleWebhook {
+  call(signal: AbortSignal): Promise<unknown>
+  /** Starts from the API server's totals, as a newly opened context does. */
+  readHealth(): Promise<WebhookHealth | undefined>
+}
+
+async function addWebhook(name: string, fields: object): Promise<SingleWebhook> {
+  const webhooks = [webhook(name, 'CREATE', 'configmaps', fields)]
+  const kind = 'ValidatingWebhookConfiguration'
+  await sharedCluster().apply(
+    JSON.stringify({ apiVersion: `${resource.group}/v1`, kind, metadata: { name }, webhooks }),
+  )
+  const { engine, context, stop } = await startWriteHarness(sharedCluster().kubeconfig)
+  onTestFinished(async () => {
+    await stop()
+    await kubectl(`delete ${kind} ${name}`)
+  })
+  return {
+    call: async signal => {
+      const response = await engine.contexts.get(context).session.request({
+        method: 'POST',
+        path: '/api/v1/namespaces/hooks/configmaps',
+        query: { dryRun: 'All' },
+        contentType: 'application/json',
+        body: JSON.stringify({ metadata: { name, labels: { [name]: 'a' } } }),
+        purpose: 'call a webhook',
+        signal,
+      })
+      return response.text()
+    },
+    readHealth: async () => {
+      const view = await waitForSettled(
+        notify => engine.handlers['admission.findings']({ context }, notify),
+        ({ pendingCount }) => pendingCount === 0,
+        new AbortController().signal,
+      )
+      return view.webhooks.find(({ id }) => id.includes(name))
+    },
+  }
+}
+
+it.each(['Fail', 'Ignore'])(
+  'reports a hanging webhook whose clients disconnect, with %s',
+  async failurePolicy => {
+    const clientConfig = sharedCluster().webhook.clientConfig('/slow-25s')
+    const { call, readHealth } = await addWebhook(`hanging-${failurePolicy.toLowerCase()}`, {
+      clientConfig,
+      failurePolicy,
+      timeoutSeconds: 30,
+    })
+    const abandonCall = (): Promise<void> => expect(call(AbortSignal.timeout(1000))).rejects.toThrow()
+    await vi.waitFor(async () => {
+      await Promise.all([abandonCall(), abandonCall()])
+      expect(await readHealth()).toMatchObject({ status: 'failing' })
+    }, 60_000)
+  },
+)
+
+it('reports calls that failed before the endpoints recovered as failed earlier', async ({ signal }) => {
+  await sharedCluster().webhook.createService('hooks', 'recovered', '/')
+  const setReady = (isReady: boolean): Promise<unknown> =>
+    kubectl(
+      `patch endpointslice recovered-webhook -n hooks --type=json -p [{"op":"replace","path":"/endpoints/0/conditions/ready","value":${isReady}}]`,
+    )
+  await setReady(false)
+  const clientConfig = {
+    service: { namespace: 'hooks', name: 'recovered' },
+    caBundle: btoa(sharedCluster().webhook.caPem),
+  }
+  const { call, readHealth } = await addWebhook('recovered', { clientConfig, failurePolicy: 'Ignore' })
+  await vi.waitFor(async () => {
+    await call(signal)
+    expect((await kubectl('get --raw /metrics')).stdout).toMatch(/fail_open_count\{name="recovered.* [2-9]/)
+  }, 60_000)
+  // The times in managedFields are whole seconds.
+  await setTimeout(1000)
+  await setReady(true)
+  expect(await readHealth()).toMatchObject({ status: 'failedEarlier', needsTest: true })
 })
