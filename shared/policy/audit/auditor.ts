@@ -47,6 +47,8 @@ export interface AuditorOptions {
   readonly isExhaustive?: boolean
   /** Return true to abort expression evaluation early. */
   readonly isCanceled?: () => boolean
+  /** Called with the name of what is evaluated next. */
+  readonly beforePolicy?: (name: string) => void
 }
 
 export interface ObjectAuditResult {
@@ -131,6 +133,7 @@ export class Auditor {
         continue
       }
       const { invocation } = item
+      this.#options.beforePolicy?.(invocation.policy.policy.name)
       const context = invocation.isEquivalent ? createContext(invocation) : getRequestContext()
       results.evaluations++
       addValidationResults(invocation, context, object, results)
@@ -149,6 +152,7 @@ export class Auditor {
     const decoded = request.object === null ? null : decodeMutated(request.object, request, cluster)
     const defaultedRequest = decoded?.type === 'decoded' ? { ...request, object: decoded.object } : request
     const run = new TraceRun(defaultedRequest, cluster, this.#options)
+    this.#options.beforePolicy?.('the mutating policies')
     runMutatingPolicies(run, createReinvocationState(), /* round */ 0)
     const { steps, objects: objectVersions } = run.finish()
     for (const step of steps.filter(({ outcome }) => outcome !== 'notMatched')) {
@@ -175,6 +179,7 @@ export class Auditor {
         if (!this.#options.webhooks.has(configuration.metadata.name)) continue
         for (const hook of this.#options.policyCache.webhooks(configuration, cluster.minor)) {
           results.evaluations++
+          this.#options.beforePolicy?.(hook.webhook.name)
           const result = auditWebhook(hook, run)
           if (result === null) continue
           const source = { kind, policy: configuration.metadata.name, webhook: hook.webhook.name }

@@ -21,12 +21,14 @@ import {
   toManifestRef,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import { createAuditRequest, type ObjectAuditResult } from './auditor.ts'
+import { type AuditorOptions, createAuditRequest, type ObjectAuditResult } from './auditor.ts'
 import { getOriginalName } from './copies.ts'
 import { admissionKindQuery } from './overlay.ts'
 import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
 
-export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCanceled'> {
+export interface EngineAuditOptions
+  extends Pick<EngineOptions, 'rego' | 'isCanceled'>,
+    Pick<AuditorOptions, 'beforePolicy'> {
   readonly user: Subject
   /** Filters policies and constraints by name. */
   readonly isSelected: (name: string) => boolean
@@ -219,7 +221,11 @@ export class EngineAuditor {
         ...options,
         enforcementPoint,
         omitValues: true,
-        select: (_, check) => this.#checks.has(check) && select(check),
+        select: (policy, check) => {
+          if (!this.#checks.has(check) || !select(check)) return false
+          this.#options.beforePolicy?.(policy.ref.name)
+          return true
+        },
       })
     const results = isComparison
       ? [

@@ -76,6 +76,7 @@ interface RunOptions {
   /** Kinds whose watches never sync. */
   readonly stalledKinds?: readonly string[]
   readonly clock?: Clock
+  readonly batchTimeoutMs?: number
   readonly onChange?: (session: AuditSession) => void
 }
 
@@ -116,6 +117,7 @@ async function runAudit(objects: readonly KubeObject[], overrides: RunOptions = 
   const opa = { evaluate: async () => new Map() }
   const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
   const options = {
+    ...overrides,
     api,
     watches,
     clock,
@@ -202,3 +204,32 @@ it.each([
   },
   120_000,
 )
+
+it('names an object and a policy that time out, and keeps the other results', async () => {
+  // Each binding uses up the cost limit of an expression, which takes minutes in total.
+  const validations = [{ expression: `${'[1,2,3,4,5,6,7,8].all(a,'.repeat(8)}true${')'.repeat(8)}` }]
+  const endless = {
+    ...policy,
+    metadata: { name: 'endless' },
+    spec: { ...(policy.spec as object), validations },
+  }
+  const labels = { size: 'large' }
+  const bindings = Array.from({ length: 1000 }, (_, index) => ({
+    ...binding,
+    metadata: { name: `endless-${index}` },
+    spec: {
+      policyName: 'endless',
+      validationActions: ['Deny'],
+      matchResources: { objectSelector: { matchLabels: labels } },
+    },
+  }))
+  const large = { ...configMap, metadata: { name: 'large', namespace: 'a', labels } }
+  const objects = [policy, binding, endless, ...bindings, namespace, configMap, large, configMap]
+  const session = await runAudit(objects, { clock: systemClock, batchTimeoutMs: 1000 })
+  expect(session.view()).toMatchObject({
+    state: 'done',
+    done: 2,
+    gaps: [{ message: 'Could not check ConfigMap a/large. Timed out after 1 s while evaluating endless.' }],
+  })
+  expect(await session.findings()).toHaveLength(2)
+}, 120_000)

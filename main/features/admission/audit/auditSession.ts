@@ -20,6 +20,7 @@ import { dependencyKey, newStateKey } from '../trace/keys.ts'
 import type { AuditJob, Job, JobResults } from '../trace/messages.ts'
 import { ClusterStateLoader, type LoaderOptions } from '../trace/stateLoader.ts'
 import { assumedAdmin, getVersionAssumption } from '../trace/user.ts'
+import { Batcher } from './batcher.ts'
 import { createMissingBindings, toDraft } from './draft.ts'
 import type { AuditProgress, ObjectId, WriteReview } from './messages.ts'
 import { preloadNamespaces } from './preloadNamespaces.ts'
@@ -40,15 +41,16 @@ export interface AuditSessionOptions extends Pick<LoaderOptions, 'api' | 'watche
   readonly onChange: () => void
   readonly review?: WriteReview // The planned writes, if the audit previews their impact.
   readonly owners?: OwnerIndex
+  readonly batchTimeoutMs?: number
 }
 
 /** Objects per list page, and the largest batch sent to the worker. */
 const pageSize = 250
-const jobTimeoutMs = 30_000
+const defaultBatchTimeoutMs = 15_000
+/** For a worker that does not stop its batch by itself. */
+const jobTimeoutMs = 120_000
 /** How long the current batch may continue after cancellation before it is discarded. */
 const cancelGraceMs = 400
-/** Target batch duration. The batch size halves above `max` and doubles below `min`. */
-const batchDurationMs = { min: 100, max: 300 }
 const countConcurrency = 4
 
 let lastAuditId = 0
@@ -70,7 +72,12 @@ export class AuditSession {
   readonly #jobController = new AbortController()
   /** Generation of the worker that has the findings. They are lost if the worker restarts. */
   #resultsGeneration: number | null = null
-  #batchSize = pageSize
+  readonly #batcher = new Batcher({
+    maxSize: pageSize,
+    signal: this.#readController.signal,
+    evaluate: batch => this.#evaluate(batch),
+    onGap: gap => this.#addGap(gap),
+  })
   readonly #startElapsedMs: number
   readonly #startedAt: number
   readonly #loader: ClusterStateLoader
@@ -344,6 +351,7 @@ export class AuditSession {
       minor: getMinorOrNewest(api.session.state.get().serverVersion),
       now: clock.now(),
       user: assumedAdmin,
+      batchTimeoutMs: this.#options.batchTimeoutMs ?? defaultBatchTimeoutMs,
       policies,
       draft: this.#draft,
       sides: this.#request.compare && getSides(policies, this.#draft),
@@ -431,37 +439,26 @@ export class AuditSession {
       for (let page = await pendingPage; page !== null; page = await pendingPage) {
         // Prefetch the next page while this one is evaluated.
         pendingPage = this.#nextPage(info, pages)
-        await this.#evaluate(page.items)
+        await this.#batcher.evaluate(info.kind, page.items)
       }
     }
   }
 
-  /** Uses small batches so that cancellation is checked several times per second. */
-  async #evaluate(objects: readonly KubeObject[]): Promise<void> {
+  async #evaluate(objects: readonly KubeObject[]): Promise<number> {
     const { clock, onChange, opa } = this.#options
-    for (let offset = 0; offset < objects.length; ) {
-      const batch = objects.slice(offset, offset + this.#batchSize)
-      const owners = (await this.#options.owners?.ownersOf(batch)) ?? []
-      let durationMs = 0
-      await withRego(opa, this.#jobController.signal, async regoResults => {
-        const start = clock.elapsed()
-        await this.#runUntilSettled(isFinal =>
-          this.#runJob({ type: 'audit', objects: batch, isFinal, regoResults, owners }),
-        )
-        durationMs = clock.elapsed() - start
-        return this.#progress?.queries ?? []
-      })
-      this.#adjustBatchSize(durationMs)
-      offset += batch.length
-      this.#doneCount += batch.length
-      onChange()
-      this.#readController.signal.throwIfAborted()
-    }
-  }
-
-  #adjustBatchSize(durationMs: number): void {
-    if (durationMs > batchDurationMs.max) this.#batchSize = Math.max(1, Math.floor(this.#batchSize / 2))
-    else if (durationMs < batchDurationMs.min) this.#batchSize = Math.min(pageSize, this.#batchSize * 2)
+    const owners = (await this.#options.owners?.ownersOf(objects)) ?? []
+    let durationMs = 0
+    await withRego(opa, this.#jobController.signal, async regoResults => {
+      const start = clock.elapsed()
+      await this.#runUntilSettled(isFinal =>
+        this.#runJob({ type: 'audit', objects, isFinal, regoResults, owners }),
+      )
+      durationMs = clock.elapsed() - start
+      return this.#progress?.queries ?? []
+    })
+    this.#doneCount += objects.length
+    onChange()
+    return durationMs
   }
 
   /** Returns null at the end of the list, or after an error, which marks the audit as incomplete. */

@@ -13,6 +13,7 @@ export interface AuditConfig {
   /** Milliseconds since the epoch. */
   readonly now: number
   readonly user: Subject
+  readonly batchTimeoutMs: number
   /** Policy names, or null for all policies. */
   readonly policies: readonly string[] | null
   /** Null if the audit has no draft. */

@@ -36,6 +36,7 @@ import type {
 } from '#shared/policy/audit/types.ts'
 import { bindingKinds, isAdmissionKind, policyKinds } from '../policies.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
+import { BatchDeadline } from './batchDeadline.ts'
 import { EngineCounter } from './engineCounter.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
 import { type ObjectResults, ReviewCounter } from './reviewCounter.ts'
@@ -60,6 +61,7 @@ export class AuditRun {
   readonly #config: AuditConfig
   readonly #store: ClusterStateStore
   readonly #isCanceled: () => boolean
+  readonly #deadline: BatchDeadline
   readonly #policyCache = new PolicyCache()
   readonly #counter = new AuditCounter()
   readonly #engineCounter = new EngineCounter()
@@ -84,7 +86,8 @@ export class AuditRun {
     this.#comparer = config.sides && new PolicyComparer(config.sides)
     this.#review = config.review && new ReviewCounter(config.review)
     this.#store = store
-    this.#isCanceled = isCanceled
+    this.#deadline = new BatchDeadline(config.batchTimeoutMs)
+    this.#isCanceled = () => isCanceled() || this.#deadline.isExpired
   }
 
   /** Reads the policies and determines which resources they match. */
@@ -126,6 +129,7 @@ export class AuditRun {
   /**
    * Evaluates a batch. If cluster state or Rego results are still pending, nothing is counted and the batch
    * must be sent again.
+   * @throws AppError if the batch times out, in which case nothing is counted either
    */
   evaluateBatch(
     objects: readonly KubeObject[],
@@ -145,6 +149,7 @@ export class AuditRun {
     })
     const seenNamespaces = new Set<string | undefined>()
     let isWaiting = false
+    this.#deadline.start()
     const results = objects.flatMap(object => {
       const info = this.#byKind.get(`${object.apiVersion} ${object.kind}`)
       const { namespace } = object.metadata
@@ -158,7 +163,9 @@ export class AuditRun {
       seenNamespaces.add(namespace)
       return [own, ...pods]
     })
-    if (this.#isCanceled() || (!isFinal && this.#isWaiting(getDependencies())))
+    const isInterrupted = this.#isCanceled()
+    this.#deadline.throwIfExpired()
+    if (isInterrupted || (!isFinal && this.#isWaiting(getDependencies())))
       return this.#getProgress(getDependencies())
     if (regoBatches.size > 0)
       return { ...this.#getProgress(getDependencies()), queries: [...regoBatches.values()] }
@@ -269,7 +276,7 @@ export class AuditRun {
   ): readonly [Scenario] | readonly [Scenario, Scenario] {
     const { draft, user, review, sides } = this.#config
     const isComparison = draft !== null || review !== undefined || sides !== undefined
-    const common = { user, isCanceled: this.#isCanceled }
+    const common = { user, isCanceled: this.#isCanceled, beforePolicy: this.#deadline.beforePolicy }
     const options = {
       ...common,
       policyCache: this.#policyCache,
