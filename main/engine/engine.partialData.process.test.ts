@@ -14,7 +14,7 @@ import { seededRandom } from '#main/offline/sample/activity.ts'
 import { type SampleServer, startSample } from '#main/offline/snapshot/start.ts'
 import { once } from '#shared/async/index.ts'
 import { contract } from '#shared/ipc/contract.ts'
-import { apiVersionOf, type KubeObject, objectAt, objectsAt, textAt } from '#shared/kube/index.ts'
+import { apiVersionOf, type KubeObject, textAt } from '#shared/kube/index.ts'
 import { commandProbes, exemptCommands } from '#test/support/partialData/commands.ts'
 import { exemptStreams } from '#test/support/partialData/exemptStreams.ts'
 import { type Fault, startProxy, writeSnapshot } from '#test/support/partialData/faults.ts'
@@ -23,9 +23,9 @@ import {
   findDelayEffects,
   type ProbeResult,
 } from '#test/support/partialData/probeResult.ts'
+import { addSelfBlockingWebhook } from '#test/support/partialData/selfBlockingWebhook.ts'
 import { changeManifest, streamProbes } from '#test/support/partialData/streams.ts'
 import { isSoak } from '#test/support/soak.ts'
-import { createRule, webhookConfiguration } from '#test/support/upgradeObjects.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 import { createEngine, type Engine } from './engine.ts'
 
@@ -125,20 +125,6 @@ const probeNames = [
   ...commandProbes.map(({ command }) => command.split(' ')[0]),
 ]
 const [getClusterBaseline, getSnapshotBaseline] = [once(() => runProbes(false)), once(() => runProbes(true))]
-
-/** Only its EndpointSlice shows that this webhook has one replica, and so blocks a drain. */
-async function addSelfBlockingWebhook(server: string): Promise<void> {
-  const url = `${server}/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations`
-  const [original] = objectsAt(await (await fetch(`${url}/cert-manager-webhook`)).json(), 'webhooks')
-  const configuration = webhookConfiguration(
-    'own-pods',
-    createRule(['v1'], '', 'pods'),
-    objectAt(original, 'clientConfig'),
-  )
-  const headers = { 'content-type': 'application/json' }
-  const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(configuration) })
-  expect(response.ok, await response.text()).toBe(true)
-}
 
 beforeAll(async () => {
   sample = await startSample({ isStatic: true })

@@ -67,3 +67,8 @@ function buildCatalog(
   const catalog = withEnginePolicies(nativeCatalog, cluster, allLoadStates)
   return { ...buildPolicyCatalog(snapshot.namespaces, [catalog]), isPartial }
 }
+
+/** Until the findings have loaded, a policy without problems is not known to work. */
+export function markAsChecking(catalog: PolicyCatalog): PolicyCatalog {
+  return { ...catalog, policies: catalog.policies.map(policy => ({ ...policy, isChecking: true })) }
+}

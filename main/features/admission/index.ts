@@ -25,12 +25,12 @@ import type {
   StreamSource,
 } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { FindingsView } from '#shared/policy/findings/view.ts'
+import { areFindingsSettled, type FindingsView } from '#shared/policy/findings/view.ts'
 import { auditHandlers } from './audit/handlers.ts'
 import { OpenAudits } from './audit/openAudits.ts'
 import { readBackends } from './backends.ts'
 import { createBundleDecoder } from './bundle.ts'
-import { readCatalog } from './catalog.ts'
+import { markAsChecking, readCatalog } from './catalog.ts'
 import { createCauseReader, type HelmRevisionReader } from './causes/index.ts'
 import { createSnapshotChecks } from './createSnapshotChecks.ts'
 import { openFindings } from './findings/index.ts'
@@ -115,12 +115,17 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       const liveView = createView(context, notify)
       let stream: ReturnType<typeof watchFindings> | undefined
       let latest: FindingsView | undefined
+      let hasSettled = false
       const getFindings = (): typeof latest => {
         stream ??= liveView.register(watchFindings(liveView.api, () => queueMicrotask(liveView.onChange)))
         latest = stream.nextValue()?.view ?? latest
+        hasSettled ||= latest !== undefined && areFindingsSettled(latest)
         return latest
       }
-      return liveView.start(sources => readCatalog(sourcesFor(context, sources), decodeCaBundle, getFindings))
+      return liveView.start(sources => {
+        const catalog = readCatalog(sourcesFor(context, sources), decodeCaBundle, getFindings)
+        return hasSettled ? catalog : markAsChecking(catalog)
+      })
     },
     'admission.webhooks': ({ context }, notify) =>
       startView(context, notify, sources => readWebhooks(sources, decodeCaBundle)),

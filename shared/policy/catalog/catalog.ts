@@ -78,6 +78,7 @@ export function getPolicyStatus(policy: CatalogPolicy): PolicyStatus {
       tone: toneOfFinding(worst),
       label: worst.label.charAt(0).toUpperCase() + worst.label.slice(1),
     }
+  if (policy.isChecking) return { tone: 'unknown', label: 'Checking…' }
   const isUnknown =
     policy.bindings.length === 0 ||
     policy.bindings.some(({ outcomeOverride }) => outcomeOverride?.state === 'unknown')

@@ -135,6 +135,8 @@ export interface CatalogPolicy {
   readonly webhooks?: readonly string[]
   /** The Gatehouse tools that can evaluate this policy. */
   readonly supportedTools: readonly ('audit' | 'playground')[]
+  /** True while checks that can add problems are still running. */
+  readonly isChecking?: boolean
 }
 
 /** The policies of one engine and their load status. Both lists are empty if the engine is not installed. */

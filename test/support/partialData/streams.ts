@@ -101,13 +101,18 @@ export const streamProbes: readonly Probe[] = [
     claims: toClaims([...value.policies, ...value.bindings], byId),
     gaps: gapsOf(value.sources),
   })),
-  probe('admission.catalog', contextParams, value => ({
-    claims: {
-      ...toClaims(value.policies, item => [item.id, item.bindings.length]),
-      ...toClaims(value.policies, byId, item => getPolicyStatus(item).tone),
-    },
-    gaps: gapsOf(value.sources),
-  })),
+  probe(
+    'admission.catalog',
+    contextParams,
+    value =>
+      !value.policies.some(item => item.isChecking) && {
+        claims: {
+          ...toClaims(value.policies, item => [item.id, item.bindings.length]),
+          ...toClaims(value.policies, byId, item => getPolicyStatus(item).tone),
+        },
+        gaps: gapsOf(value.sources),
+      },
+  ),
   probe('admission.webhooks', contextParams, value => ({
     claims: toClaims(value.webhooks, byId, item => item.endpoint.tone),
     gaps: gapsOf(value.sources),
