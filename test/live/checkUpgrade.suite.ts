@@ -187,7 +187,7 @@ describe('CRD upgrades', () => {
     expect(summarize((await check('-f -', unserved)).dependents)).toEqual([
       'field-manager red (warning)',
       'helm-removed-api gadgets',
-      'requested-removed-api gadgets.example.com (warning)',
+      'requested-removed-api gadgets.upgrade.example.com (warning)',
       'rule-removed-api exact',
       'rule-unserved-api beta (warning)',
       'rule-unserved-api hook (warning)',

@@ -49,6 +49,8 @@ export async function startGadgetServer(cluster: Cluster): Promise<GadgetServer>
         () => response.writeHead(500).end(),
       )
   })
+  // The API server does not retry a call on a connection that has just timed out.
+  server.keepAliveTimeout = 0
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const { port } = server.address() as AddressInfo
   return {

@@ -259,11 +259,17 @@ describe.concurrent('data loss', () => {
       'adds metadata.annotations',
     ],
   ])('blocks a rewrite that a mutating policy would change: %s', async (name, patch, message) => {
-    const gadgets = await server.create(`mutated-${name}`, { count: 26 })
+    // One case has more objects than the review shows diffs for.
+    const lastIndex = name === 'spec' ? 25 : 1
+    const gadgets = await server.create(`mutated-${name}`, { count: lastIndex + 1 })
     const plannedEarlier = await plan(gadgets)
     const metadata = { labels: { tier: 'gold' }, finalizers: ['example.com/keep'] }
-    await gadgets.patch('v1', 'g0025', 'editor', { metadata })
-    const rule = { ...createRule(['*'], gadgets.group), operations: ['UPDATE'], resourceNames: ['g0025'] }
+    await gadgets.patch('v1', gadgetName(lastIndex), 'editor', { metadata })
+    const rule = {
+      ...createRule(['*'], gadgets.group),
+      operations: ['UPDATE'],
+      resourceNames: [gadgetName(lastIndex)],
+    }
     const base = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: gadgets.group } }
     const jsonPatch = { expression: `[JSONPatch{${patch}}]` }
     const spec = {
@@ -390,6 +396,7 @@ describe.concurrent('ownership', () => {
     const gadgets = await server.create('third', { versions })
     await gadgets.patch('v1beta1', 'g0001', 'editor', { spec: { size: 7 } })
     expect(JSON.stringify(await gadgets.list())).toContain('"editor"')
+    expect(noticesOf(await plan(gadgets))).toContain('defaults of v1 to objects that lack spec.color')
     expect((await execute(await plan(gadgets))).phase).toBe('done')
     await expect(gadgets.apply('v1', 'g0001', 'rival', { size: 8 })).rejects.toThrow('conflict with "editor"')
   })

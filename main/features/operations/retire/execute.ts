@@ -10,6 +10,7 @@ import { findAdmissionChanges, lossError } from './losses.ts'
 import { getManagersOf, listAll, type Retirement } from './versions.ts'
 
 interface RewriteContext extends OperationContext {
+  readonly retirement: Retirement
   /** The messages about losses that the user confirmed in the review. */
   readonly acceptedLosses: ReadonlySet<string>
 }
@@ -31,9 +32,9 @@ export function createRetireExecutor(
   acceptedLosses: ReadonlySet<string>,
 ): Executor {
   return async (run, steps, signal, indices) => {
-    const ctx: RewriteContext = { ...planCtx, signal, acceptedLosses }
+    const ctx: RewriteContext = { ...planCtx, signal, retirement, acceptedLosses }
     const rewriteIndices = indices.filter(index => index < objects.length)
-    if (!(await rewriteAll(ctx, run, retirement, objects, rewriteIndices))) return
+    if (!(await rewriteAll(ctx, run, objects, rewriteIndices))) return
     const checkClients = (): Promise<void> => assertVersionUnused(ctx, retirement)
     for (const index of indices.slice(rewriteIndices.length)) {
       const isReady = await checkStep(ctx, run, index, async () => {
@@ -53,7 +54,6 @@ export function createRetireExecutor(
 async function rewriteAll(
   ctx: RewriteContext,
   run: RunHandle,
-  retirement: Retirement,
   objects: readonly Target[],
   indices: readonly number[],
 ): Promise<boolean> {
@@ -64,7 +64,7 @@ async function rewriteAll(
     await pause(ctx.clock, Math.max(0, nextBatchAt - ctx.clock.elapsed()), ctx.signal)
     nextBatchAt = ctx.clock.elapsed() + (1000 * batchSize) / maxRewritesPerSecond
     // A rewrite under another schema could prune fields that the review did not show.
-    if (!(await checkStep(ctx, run, queue[0], () => assertCrdUnchanged(ctx, retirement)))) return false
+    if (!(await checkStep(ctx, run, queue[0], () => assertCrdUnchanged(ctx, ctx.retirement)))) return false
     let isStopped = false
     await mapConcurrent(queue.splice(0, batchSize), concurrency, async index => {
       const target = objects[index]
@@ -90,7 +90,9 @@ async function rewrite(ctx: RewriteContext, run: RunHandle, index: number, targe
 
 /** The object or the admission configuration may have changed since the review. */
 async function assertContentKept(ctx: RewriteContext, target: Target): Promise<void> {
-  const unreviewed = (await findAdmissionChanges(ctx, target)).filter(loss => !ctx.acceptedLosses.has(loss))
+  const unreviewed = (await findAdmissionChanges(ctx, ctx.retirement, target)).filter(
+    loss => !ctx.acceptedLosses.has(loss),
+  )
   if (unreviewed.length > 0) throw lossError(unreviewed)
 }
 

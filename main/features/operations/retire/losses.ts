@@ -1,4 +1,5 @@
 import { sendDryRun } from '#main/features/writes/plan/dryRun.ts'
+import { withSchemaDefaults } from '#shared/apiserver/schema/defaults.ts'
 import { prune } from '#shared/apiserver/schema/prune.ts'
 import type { StructuralSchema } from '#shared/apiserver/schema/structuralSchema.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
@@ -50,7 +51,7 @@ export async function inspectRewrites(
         losses.push(...(await findDataLoss(ctx, retirement, copy)))
     let denial = ''
     try {
-      if (index < maxAdmissionChecks) losses.push(...(await findAdmissionChanges(ctx, target)))
+      if (index < maxAdmissionChecks) losses.push(...(await findAdmissionChanges(ctx, retirement, target)))
     } catch (error) {
       if (!isAppError(error) || ctx.signal.aborted) throw error
       if (error.body.kind !== 'gone') denial = error.message
@@ -86,7 +87,7 @@ async function findDataLoss(
 ): Promise<readonly string[]> {
   try {
     const fields = hasWebhook
-      ? (await findDryRunChanges(ctx, copy)).filter(({ kind }) => kind !== 'added').map(toField)
+      ? (await findDryRunChanges(ctx, copy, null)).filter(({ kind }) => kind !== 'added').map(toField)
       : prune(copy.object as unknown as Json, storage.schema).prunedPaths
     if (fields.length === 0) return []
     return [
@@ -101,11 +102,11 @@ async function findDataLoss(
 /** @throws AppError if the dry run fails */
 export async function findAdmissionChanges(
   ctx: OperationContext,
+  { storage }: Retirement,
   target: Target,
 ): Promise<readonly string[]> {
-  const byVerb = Map.groupBy(await findDryRunChanges(ctx, target), ({ kind }) =>
-    kind === 'added' ? 'adds' : 'overwrites',
-  )
+  const allChanges = await findDryRunChanges(ctx, target, storage.schema)
+  const byVerb = Map.groupBy(allChanges, ({ kind }) => (kind === 'added' ? 'adds' : 'overwrites'))
   return [...byVerb].map(
     ([verb, changes]) =>
       `Admission ${verb} ${formatFields(changes.map(toField))} in a rewrite. Check the mutating policies and webhooks.`,
@@ -114,8 +115,23 @@ export async function findAdmissionChanges(
 
 const toField = ({ path }: Change): string => formatPath(path)
 
-/** A dry run of an empty patch passes through admission, and converts to the storage version and back. */
-async function findDryRunChanges(ctx: OperationContext, target: Target): Promise<readonly Change[]> {
+/** Any write stores the defaults of the storage version. Returns an empty string if the objects have them all. */
+export function formatDefaultedFields({ storage }: Retirement, targets: readonly Target[]): string {
+  const changes = targets.flatMap(({ object }) =>
+    listChanges(compare(object, withSchemaDefaults(object as unknown as Json, storage.schema))),
+  )
+  return formatFields(changes.map(toField))
+}
+
+/**
+ * A dry run of an empty patch passes through admission, and converts to the storage version and back.
+ * @param schema its defaults do not count as changes
+ */
+async function findDryRunChanges(
+  ctx: OperationContext,
+  target: Target,
+  schema: StructuralSchema | null,
+): Promise<readonly Change[]> {
   const request = patchRequest(target, 'check a rewrite', 'merge', {})
   // Every served version of a CRD supports dry runs.
   const deps = { assertDryRunSupported: () => Promise.resolve() }
@@ -123,7 +139,7 @@ async function findDryRunChanges(ctx: OperationContext, target: Target): Promise
     const { object } = attempt === 0 ? target : await readTarget(ctx, target.ref)
     const { result } = await sendDryRun(ctx.api, request, deps, ctx.signal)
     if (result?.metadata.resourceVersion === object.metadata.resourceVersion)
-      return listChanges(compare(object, result)).filter(
+      return listChanges(compare(withSchemaDefaults(object as unknown as Json, schema), result)).filter(
         ({ path }) => !(path[0] === 'metadata' && (path[1] === 'managedFields' || path[1] === 'generation')),
       )
   }

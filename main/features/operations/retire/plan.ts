@@ -7,7 +7,14 @@ import { replaceIfUnchanged } from '../patches.ts'
 import { consequenceIfAny, createConsequence, type Planner, patchRequest, warningIf } from '../requests.ts'
 import { operationError } from '../targets.ts'
 import { createRetireExecutor, maxRewritesPerSecond } from './execute.ts'
-import { findOwnershipLoss, inspectRewrites, lossError, maxAdmissionChecks, type Rewrite } from './losses.ts'
+import {
+  findOwnershipLoss,
+  formatDefaultedFields,
+  inspectRewrites,
+  lossError,
+  maxAdmissionChecks,
+  type Rewrite,
+} from './losses.ts'
 import { migrateOwnership } from './ownership.ts'
 import { getManagersOf, listAll, type Retirement, readRetirement } from './versions.ts'
 
@@ -38,6 +45,7 @@ export const planRetireVersion: Planner<'retireVersion'> = async (ctx, targets, 
       'NothingToDo',
       `Nothing to retire: ${version} is not served, stored or used in managedFields.`,
     )
+  const defaulted = formatDefaultedFields(retirement, rewrites)
   const acceptedLosses = new Set(allowLoss ? rewrites.flatMap(({ losses }) => losses) : [])
   return {
     title: `Retire ${version} of ${crd.ref.name}`,
@@ -45,6 +53,10 @@ export const planRetireVersion: Planner<'retireVersion'> = async (ctx, targets, 
     consequences: [
       ...describeDenials(rewrites),
       ...describeLosses(rewrites, allowLoss),
+      ...warningIf(
+        defaulted !== '',
+        `The API server adds the defaults of ${retirement.storage.version} to objects that lack ${defaulted}.`,
+      ),
       ...describeSteps(retirement, rewrites),
     ],
     confirmation:
