@@ -2,8 +2,7 @@ import type { ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
 import type { ReadonlyObservable, Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ConnectionStats, SessionState } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
-import type { OwnReads } from './ownReads.ts'
+import type { ContextId, Resource, ResourceInfo } from '#shared/kube/index.ts'
 
 /** A cluster from a kubeconfig, or the in-memory API server on a local socket. */
 export type SessionTarget =
@@ -139,7 +138,11 @@ export interface ClusterSession {
   readonly lastError: ReadonlyObservable<AppErrorBody | null>
   /** When a request last succeeded, from `Clock.elapsed`. */
   readonly lastResponseAt: number
-  readonly ownReads: OwnReads
+  /** See `OwnReads`. */
+  readonly ownReads: {
+    setServedResources(resources: readonly ResourceInfo[]): void
+    countWatches(resource: Resource): number
+  }
   getStats(): ConnectionStats
   close(): void
 }

@@ -25,10 +25,14 @@ export function toCountClaims(
 const isUnknown = (verdict: unknown): boolean =>
   verdict === null || verdict === 'unknown' || verdict === 'incomplete' || verdict === 'none'
 
+function hasNewGap(full: ProbeResult, reduced: ProbeResult): boolean {
+  const oldGaps = new Set(full.gaps.map(gap => JSON.stringify(gap)))
+  return reduced.gaps.some(gap => gap && !oldGaps.has(JSON.stringify(gap)))
+}
+
 /** A verdict may only become unknown. A subject may appear or disappear only if a new gap is reported. */
 export function findContradictions(full: ProbeResult, reduced: ProbeResult): readonly string[] {
-  const oldGaps = new Set(full.gaps.map(gap => JSON.stringify(gap)))
-  const isIncomplete = reduced.gaps.some(gap => gap && !oldGaps.has(JSON.stringify(gap)))
+  const isIncomplete = hasNewGap(full, reduced)
   return Object.keys({ ...full.claims, ...reduced.claims }).flatMap(key => {
     const [before, after] = [full.claims[key], reduced.claims[key]]
     if (before === after || isUnknown(after)) return []
@@ -46,5 +50,7 @@ export function findDelayEffects(full: ProbeResult, delayed: ProbeResult): reado
   const early = (delayed.earlyResults ?? [])
     .flatMap(({ claims }) => findContradictions(full, { claims, gaps: ['loading'] }))
     .map(text => `${text} while loading`)
-  return [...new Set([...changed, ...early])]
+  // On a busy machine, a request can time out. The result must then say so.
+  const final = hasNewGap(full, delayed) ? findContradictions(full, delayed) : changed
+  return [...new Set([...final, ...early])]
 }
