@@ -140,6 +140,7 @@ describe('ClusterPolicy', () => {
   test.each([
     [{ pattern: {} }, false],
     [{ deny: {} }, true],
+    [{ cel: {} }, true],
   ])('treats deletions as unchecked for %j: %s', (validate, isUnchecked) => {
     const rollout = createRollout(
       policy,

@@ -95,7 +95,7 @@ function getRequestRules({ spec, images }: ActionRule): readonly Rule[] {
       textAt(item, 'operator') === 'NotEquals' &&
       at(item, 'value') === 'DELETE',
   )
-  const canDenyDelete = /"deny":|DELETE|request\.operation/.test(JSON.stringify(spec))
+  const canDenyDelete = /"(deny|cel)":|DELETE|request\.operation/.test(JSON.stringify(spec))
   const operations = ['CREATE', 'UPDATE', ...(canDenyDelete && !skipsDelete ? ['DELETE'] : [])]
   return toResourceRules(spec, images.length > 0 ? 'verifyImages' : 'validate', []).map(rule =>
     rule.operations === allOperations ? { ...rule, operations } : rule,

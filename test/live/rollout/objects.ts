@@ -132,7 +132,9 @@ function celCase(
 }
 
 function classicCase(title: string, name: string, validate: object, spec = {}): RolloutCase {
-  const match = { any: [{ resources: { kinds: ['Pod'], namespaceSelector } }] }
+  // Without operations, a CEL rule also denies deletions, so no namespace would be ready.
+  const operations = 'cel' in validate ? ['CREATE', 'UPDATE'] : undefined
+  const match = { any: [{ resources: { kinds: ['Pod'], operations, namespaceSelector } }] }
   return {
     title,
     rule: 'host-ipc',
