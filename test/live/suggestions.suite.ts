@@ -62,7 +62,9 @@ it.each([
 ])('suggests an uninstall that reaches a context from %s', async (_title, flags) => {
   const release = readFileSync(join(cases, 'pending-release.yaml'), 'utf8')
   await sharedCluster().apply(release.replace('namespace: shop', `namespace: ${namespace}`))
-  const [{ remedy }] = JSON.parse(await readProblems(...flags)).problems
+  const { problems } = JSON.parse(await readProblems(...flags))
+  // Earlier suites can leave problems that affect every namespace.
+  const { remedy } = problems.find(({ code }: { code: string }) => code === 'releasePending')
   expect(await runInShell(remedy.split('run: ')[1])).toContain('release "web" uninstalled')
 })
 

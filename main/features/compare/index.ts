@@ -37,7 +37,7 @@ export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'co
     },
     'compare.maskSecret': async ({ secret }) => {
       // The API server merges `stringData` into `data`.
-      const { data, stringData, ...masked } = maskSecrets(secret as KubeObject)
+      const { data, stringData, ...masked } = maskSecrets(secret as KubeObject, secret.kind === undefined)
       return (data ?? stringData) === undefined
         ? masked
         : { ...masked, data: { ...fieldsOf(data), ...fieldsOf(stringData) } }
