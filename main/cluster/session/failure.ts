@@ -46,6 +46,11 @@ export function isConnectionLost(error: unknown): boolean {
   return ['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET', 'ERR_STREAM_PREMATURE_CLOSE'].includes(code)
 }
 
+/** Whether Gatehouse itself destroyed the request's connection. */
+export function isConnectionDestroyed(error: unknown): boolean {
+  return ['ABORT_ERR', 'UND_ERR_DESTROYED'].includes(findRootCause(error).code)
+}
+
 /** Returns the innermost error in the cause chain that has a code. */
 function findRootCause(error: unknown): { readonly code: string; readonly text: string } {
   let root = { code: '', text: errorMessage(error) }

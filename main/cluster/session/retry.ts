@@ -1,5 +1,6 @@
 import { type Clock, pause } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
+import { isConnectionDestroyed, isConnectionLost } from './failure.ts'
 import { isSafeToRetry } from './send.ts'
 import type { ApiRequest } from './types.ts'
 
@@ -39,4 +40,11 @@ export async function waitToRetry(
   const anySignal = AbortSignal.any(signals.filter(signal => signal !== undefined))
   await pause(clock, delayMs, anySignal)
   return !anySignal.aborted
+}
+
+/** @param isReady whether the session is connected to the same server */
+export function canResend(request: ApiRequest, error: unknown, isReady: boolean): boolean {
+  // A slow server made the session reconnect. Without consent, the write guard allows only reads and dry runs.
+  if (isConnectionDestroyed(error)) return isReady && request.consent === undefined
+  return isSafeToRetry(request) && isConnectionLost(error)
 }

@@ -214,6 +214,22 @@ test('retries reads and reviews once after a dropped connection, but does not re
   expect(server.requests.length).toBeGreaterThan(requestCountBefore)
 })
 
+test.each([
+  getRequest('/x'),
+  { method: 'PATCH', path: '/api/v1/nodes/x', query: { dryRun: 'All' }, body: '{}', purpose: 'p' } as const,
+])('completes a pending $method without side effects after it reconnects to a slow server', async request => {
+  const server = await serve()
+  let attempts = 0
+  server.handler = ({ url }, response) =>
+    url.includes('/x') && (attempts++ === 0 || sendJson(response, 200, {}))
+  const session = open(createTestContext(urlOf(server)))
+  await waitForState(session)
+  const response = session.request(request)
+  await expect.poll(() => attempts).toBe(1)
+  session.reportUnresponsive({ kind: 'unreachable', message: 'No response.' })
+  expect((await response).status).toBe(200)
+})
+
 test('blocks unapproved writes that are not dry runs', async () => {
   const server = await serve()
   const session = open(createTestContext(urlOf(server)))

@@ -5,7 +5,7 @@ import type { ConnectionStats, SessionDegradation, SessionPhase, SessionState } 
 import { omitUndefined, ownValue } from '#shared/kube/index.ts'
 import { Channels } from './channels.ts'
 import type { Credentials } from './credentialProvider.ts'
-import { isConnectionLost, toErrorBody, toNetworkError } from './failure.ts'
+import { toErrorBody, toNetworkError } from './failure.ts'
 import { createPluginPathLoader } from './loginShell.ts'
 import type { SessionOptions } from './options.ts'
 import { OwnReads } from './ownReads.ts'
@@ -14,8 +14,8 @@ import { raceWithAbort } from './raceWithAbort.ts'
 import { isReadOnly } from './readOnly.ts'
 import { assertWithinLimit } from './requestLimit.ts'
 import { flattenHeaders, isUnexpectedHtml, readLimitedText, toResponse, webPageError } from './response.ts'
-import { getRetryDelayMs, waitToRetry } from './retry.ts'
-import { isSafeToRetry, send } from './send.ts'
+import { canResend, getRetryDelayMs, waitToRetry } from './retry.ts'
+import { send } from './send.ts'
 import { ServerErrorTracker } from './serverErrorTracker.ts'
 import { assertProxyAllowed, toProxiedError } from './serviceProxy.ts'
 import { SignIns } from './signIns.ts'
@@ -400,7 +400,7 @@ class Session implements OwnedSession {
     recording: RequestRecording | undefined,
   ): Promise<ApiResponse> {
     const transport = this.#transport
-    let canRetry = isSafeToRetry(request)
+    let canRetry = true
     let canRenew = true
     let retries = 0
     for (;;) {
@@ -437,7 +437,8 @@ class Session implements OwnedSession {
         if (delayMs !== null && (await waitToRetry(delayMs, this.#options.clock, signals))) continue
         throw this.#explainAuthError(error, config)
       } catch (error) {
-        if (!canRetry || request.signal?.aborted || !isConnectionLost(error)) throw toError(error)
+        const isReady = transport === this.#transport && this.state.get().phase === 'ready'
+        if (!canRetry || request.signal?.aborted || !canResend(request, error, isReady)) throw toError(error)
         canRetry = false
         recording?.onRetry()
       }
