@@ -69,12 +69,24 @@ async function runCase(server: ApiServer, index: number, attempt = 0): Promise<r
   }
 }
 
-it(`predicts the effects of ${changeCount} random CRD changes`, { timeout: changeCount * 3000 }, async () => {
-  const server = new ApiServer(sharedCluster())
-  onTestFinished(() => server.close())
-  const outcomes = (
-    await inParallel([...Array(changeCount).keys()], 8, index => runCase(server, index))
-  ).flat()
+const outcomes: Outcome[] = []
+const batchSize = 20
+
+// In batches, so that the timeout detects a hang and does not assert the speed of the machine.
+it.each([...Array(changeCount / batchSize).keys()])(
+  'makes batch %i of the random CRD changes',
+  async batch => {
+    const server = new ApiServer(sharedCluster())
+    onTestFinished(() => server.close())
+    const results = await inParallel([...Array(batchSize).keys()], 8, index =>
+      runCase(server, batch * batchSize + index),
+    )
+    expect(results.flat()).not.toEqual([])
+    outcomes.push(...results.flat())
+  },
+)
+
+it(`predicts the effects of ${changeCount} random CRD changes`, () => {
   expectAgreement('crdChanges.random', outcomes)
   expect(allEffects.filter(effect => !outcomes.some(({ caused }) => caused.has(effect)))).toEqual([])
 })
