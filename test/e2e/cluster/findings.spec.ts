@@ -3,6 +3,7 @@ import { rootCertificates } from 'node:tls'
 import type { Page } from '@playwright/test'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { sectionTabs } from '../navigation.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
@@ -163,7 +164,8 @@ test('does not present policies or changes as complete while a kind is loading',
   await expect(main.getByRole('row', { name: /reserved-names.*Checking…/ })).toBeVisible()
   await expect(main).toContainText('Still loading MutatingAdmissionPolicy objects')
   await expect(main.getByText('1 of 1', { exact: true })).toHaveCount(0)
-  await openView(page, 'Timeline')
+  await openView(page, 'Overview')
+  await sectionTabs(page).getByRole('link', { name: 'Timeline' }).click()
   await expect(main).toContainText('Loading changes…')
   await expect(main).not.toContainText(/Read .* ago/)
   await proxy.clearFaults(faultId)
