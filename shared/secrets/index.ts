@@ -2,7 +2,17 @@
  * The rules for where Secret data is, in objects and in messages. `main/platform/secrets` adds the masks that
  * need Node. Features have no rules of their own.
  */
-export { formatFingerprintMask, hasFingerprint, hiddenValueText, withoutFingerprints } from './masks.ts'
+export {
+  formatFingerprintMask,
+  hiddenChangedText,
+  hiddenCopyText,
+  hiddenText,
+  hiddenValueText,
+  isMask,
+  mayContainMask,
+  notSavedText,
+  withoutFingerprints,
+} from './masks.ts'
 export { maskMessages, maskQuotedSecrets } from './quotedData.ts'
 export {
   containsSecretData,

@@ -1,10 +1,7 @@
 /** Hides Helm values and Secret data. Keys stay visible, and a diff still shows which of them changed. */
 
 import { at, isEqual, isMapping, listOf, mapValues } from '#shared/kube/index.ts'
-import { replaceSecretData } from '#shared/secrets/index.ts'
-
-const hiddenText = '(hidden)'
-const hiddenChangedText = '(hidden, changed)'
+import { hiddenChangedText, hiddenText, replaceSecretData } from '#shared/secrets/index.ts'
 
 export type Mask = (value: unknown, previous?: unknown) => unknown
 

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
 import { fieldsOf, formatPath, type KubeObject } from '#shared/kube/index.ts'
-import { replaceSecretData } from '#shared/secrets/index.ts'
+import { notSavedText, replaceSecretData } from '#shared/secrets/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
 /** Annotations that hold a heartbeat, or a copy of the applied manifest. */
@@ -29,7 +29,7 @@ export function toStoredText(object: KubeObject): string {
   const metadata = { ...object.metadata, annotations: readAnnotations(object), finalizers: undefined }
   const rules = object.aggregationRule ? undefined : object.rules
   const content = withoutServerFields({ ...object, metadata, rules } as unknown as KubeObject)
-  return JSON.stringify(replaceSecretData(content, () => '(not saved)', { includeConfigMaps: true }))
+  return JSON.stringify(replaceSecretData(content, () => notSavedText, { includeConfigMaps: true }))
 }
 
 /** For example `spec.validationActions: ["Warn"] → ["Deny"]`. */

@@ -2,6 +2,7 @@ import { createHmac, randomBytes } from 'node:crypto'
 import { isMapping } from '#shared/kube/index.ts'
 import {
   formatFingerprintMask,
+  hiddenCopyText,
   hiddenValueText,
   maskMessages,
   replaceSecretData,
@@ -24,7 +25,7 @@ export function maskSecrets<Value>(value: Value, isSecret = false): Value {
 }
 
 function formatMask(value: unknown, { type }: SecretField): string {
-  if (type === 'copy') return "(hidden: contains the Secret's values)"
+  if (type === 'copy') return hiddenCopyText
   if (type === 'token') return hiddenValueText
   const text = typeof value === 'string' ? value : JSON.stringify(value)
   const decoded = Buffer.from(text, 'base64')

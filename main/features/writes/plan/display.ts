@@ -1,8 +1,14 @@
-import { collectSecretValues, maskSecrets, maskSecretsIn } from '#main/platform/secrets/index.ts'
+import { maskSecrets, maskSecretsIn } from '#main/platform/secrets/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
-import { hasFingerprint, isSecretResource } from '#shared/secrets/index.ts'
+import { formatPath, type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
+import {
+  hiddenText,
+  isMask,
+  isSecretResource,
+  mayContainMask,
+  replaceSecretData,
+} from '#shared/secrets/index.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** Whether the request's values must not be displayed or saved. */
@@ -42,11 +48,21 @@ export function redactError(
 
 /** YAML that was copied from Gatehouse would overwrite real values with their masks. */
 export function findMaskedData(request: PlannedRequest): AppErrorBody | undefined {
-  if (typeof request.body !== 'string' || !hasFingerprint(request.body)) return undefined
-  if (![...collectSecretValues(parseBody(request))].some(hasFingerprint)) return undefined
+  if (typeof request.body !== 'string' || !mayContainMask(request.body)) return undefined
+  const fields: string[] = []
+  replaceSecretData(
+    tryParseJsonExact(request.body),
+    (value, { path }) => {
+      if (typeof value === 'string' && isMask(value)) fields.push(formatPath(path))
+      return value
+    },
+    // The timeline also masks the ConfigMaps inside a policy.
+    { isSecret: isSecretRequest(request), includeConfigMaps: request.kind !== 'ConfigMap' },
+  )
+  if (fields.length === 0) return undefined
   return {
     kind: 'invalid',
-    message: 'The object contains masked Secret values. Replace them with the real values.',
+    message: `The object contains masked Secret values, such as ${fields[0]}. Replace them with the real values, or remove them.`,
   }
 }
 
@@ -58,7 +74,7 @@ export function formatBody(request: PlannedRequest): string {
   if (body === undefined) return ''
   if (typeof body !== 'string') return `(${body.length} bytes)`
   const value = tryParseJsonExact(body)
-  if (typeof value !== 'object') return isSecretRequest(request) ? '(hidden)' : body.slice(0, maxBodyLength)
+  if (typeof value !== 'object') return isSecretRequest(request) ? hiddenText : body.slice(0, maxBodyLength)
   const masked = maskSecrets(value, isSecretRequest(request))
   return printYaml(masked).slice(0, maxBodyLength)
 }
