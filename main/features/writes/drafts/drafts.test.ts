@@ -160,3 +160,30 @@ it.each(['', '{"id":', '{}', '[]', 'null'])(
     expect(readFileSync(join(folder, `${damaged}.txt`), 'utf8')).toBe('a: 1')
   },
 )
+
+async function openPolicy(generate: object): Promise<{ readonly drafts: Drafts; readonly id: string }> {
+  const resource = { group: 'kyverno.io', version: 'v1', resource: 'clusterpolicies' }
+  const policy = {
+    apiVersion: 'kyverno.io/v1',
+    kind: 'ClusterPolicy',
+    metadata: { name: 'a' },
+    spec: { rules: [{ generate: { kind: 'Secret', ...generate } }] },
+  }
+  const drafts = new Drafts({ ...deps, getCachedObject: () => policy }, folder)
+  mkdirSync(folder)
+  const { id } = await drafts.open({ context: 'c', ref: { resource, namespace: '', name: 'a' } }, signal)
+  await drafts.save(id, drafts.find(id).text)
+  return { drafts, id }
+}
+
+it('keeps the draft of an object that embeds Secret data in memory', async () => {
+  await openPolicy({ data: { data: { password: 'aHVudGVyMg==' } } })
+  expect(idsOnDisk()).toEqual(new Set())
+})
+
+it('saves the draft of an object that names a Secret, until an edit adds data', async () => {
+  const { drafts, id } = await openPolicy({ clone: {} })
+  expect(idsOnDisk()).toEqual(new Set([id]))
+  await drafts.save(id, drafts.find(id).text.replace('clone: {}', 'data: { data: { a: aHVudGVyMg== } }'))
+  expect(idsOnDisk()).toEqual(new Set())
+})

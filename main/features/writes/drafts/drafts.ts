@@ -3,12 +3,12 @@ import { getOrCreate, Observable } from '#shared/async/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { Draft, DraftSummary } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, refKey, withoutManagedFields } from '#shared/kube/index.ts'
-import { isSecretResource } from '#shared/secrets/index.ts'
+import { containsSecretData, isSecretResource } from '#shared/secrets/index.ts'
 import { readLive } from '../plan/dryRun.ts'
 import { formatObjectName } from '../plan/request.ts'
 import type { WritesDependencies } from '../types.ts'
 import { type OpenDraft, toDraft, toDraftSummary, toEditableYaml } from './draft.ts'
-import { findSecretHints } from './secret.ts'
+import { countDataKeys, findSecretHints } from './secret.ts'
 import { type DraftMetadata, DraftStorage, type PendingRequest } from './storage.ts'
 
 interface OpenDraftParams extends Pick<DraftMetadata, 'source' | 'choices' | 'notes'> {
@@ -258,8 +258,10 @@ export class Drafts {
   #isSensitive({ text, metadata: { ref, base, originalText } }: OpenDraft): boolean {
     if (ref !== null && isSecretResource(ref.resource)) return true
     if (base === null) return findSecretHints(`${originalText}\n${text}`).length > 0
+    if (containsSecretData(base)) return true
     // The original text may mention Secrets harmlessly, but edits could add a real one.
     const [originalHints, hints] = [findSecretHints(originalText), findSecretHints(text)]
+    if (hints.length > 0 && countDataKeys(text) > countDataKeys(originalText)) return true
     const isSameObject = text.includes(`\nkind: ${base.kind}\n`) && hints.length <= originalHints.length
     return hints.some(line => !isSameObject || !originalHints.includes(line))
   }

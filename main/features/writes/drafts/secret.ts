@@ -8,6 +8,10 @@ export function findSecretHints(text: string): readonly string[] {
   return secretPattern.test(unescaped) ? unescaped.split('\n').filter(line => secretPattern.test(line)) : []
 }
 
+export function countDataKeys(text: string): number {
+  return text.match(/\bdata["')]*\s*:/g)?.length ?? 0
+}
+
 const secretPattern = /\b(?:Secret(?:List)?|stringData)\b(?<!\s[A-Za-z]+ \w+)(?!\.| [A-Za-z])/
 
 function unescapeYaml(text: string): string {
