@@ -218,6 +218,16 @@ describe('webhook status', () => {
     expect(health.needsTest).toBe(expected)
   })
 
+  it('needs a test whichever API server is scraped last', () => {
+    const failing: Observation = { ...totals(100, 40), from: secondsAgo(600) }
+    const healthy: Observation = { ...totals(1000, 0), from: secondsAgo(9000) }
+    for (const observations of [
+      [failing, healthy],
+      [healthy, failing],
+    ])
+      expect(getHealth({ observations })).toMatchObject({ needsTest: true, counts: { failed: 40 } })
+  })
+
   it('drops a warning from before the recovery', () => {
     expect(getHealth({ changedAt: secondsAgo(90) }).events).toHaveLength(1)
     expect(getHealth({ changedAt: secondsAgo(30) }, entryWithEndpoints([false])).events).toHaveLength(1)

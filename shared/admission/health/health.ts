@@ -74,10 +74,21 @@ function findLatestScrape({ observations }: CallHistory): Observation | undefine
   return observations.findLast(({ source }) => source === 'metrics' || source === 'totals')
 }
 
-function countCalls(evidence: CallHistory, since: number): Pick<WebhookHealth, 'counts' | 'isCumulative'> {
-  const latest = findLatestScrape(evidence)
-  if (latest?.source === 'totals') return { counts: latest.counts, isCumulative: true }
-  const intervals = evidence.observations.filter(({ source, at }) => source === 'metrics' && at > since)
+function getFailureRate({ calls = 0, failed = 0 }: Counts): number {
+  return failed / Math.max(calls, 1)
+}
+
+function countCalls(
+  { observations }: CallHistory,
+  since: number,
+): Pick<WebhookHealth, 'counts' | 'isCumulative'> {
+  // Each API server has its own totals, and a load balancer decides which is scraped last.
+  const [worst] = observations
+    .slice(observations.findLastIndex(({ source }) => source === 'metrics') + 1)
+    .filter(({ source }) => source === 'totals')
+    .sort((a, b) => getFailureRate(b.counts) - getFailureRate(a.counts))
+  if (worst !== undefined) return { counts: worst.counts, isCumulative: true }
+  const intervals = observations.filter(({ source, at }) => source === 'metrics' && at > since)
   return { counts: intervals.reduce((sum, { counts }) => addCounts(sum, counts), {}), isCumulative: false }
 }
 
