@@ -51,10 +51,13 @@ function matches(rules: readonly Rule[], request: typeof eviction): boolean {
 function findGap(
   { path: { service }, matchScope }: WebhookEntry,
   health: WebhookHealth | undefined,
+  metricsError: string | undefined,
 ): string | undefined {
   const error = service?.error ?? service?.slicesError
   if (error) return error.message
   if (health?.needsTest) return `Its status is not verified: ${health.reason}.`
+  if (metricsError !== undefined && (health?.status === 'notVerified' || health?.status === 'failedEarlier'))
+    return `Could not read its calls from the API server’s metrics. ${metricsError}`
   return service?.ready === 1 && matchScope.namespaces === null ? 'Could not load the namespaces.' : undefined
 }
 
@@ -63,11 +66,16 @@ export async function* checkDrainAdmission(
   ruleSets: readonly RuleSet[],
 ): AsyncGenerator<UpgradeIssue> {
   const { api, views, signal } = check
-  const { webhooks: health, pendingCount } = await waitForSettled(
+  const {
+    webhooks: health,
+    pendingCount,
+    metrics,
+  } = await waitForSettled(
     notify => views['admission.findings']({ context: api.context }, notify),
     view => view.pendingCount === 0,
     signal,
   )
+  const metricsError = metrics.state === 'unreadable' && !check.isSnapshot ? metrics.error.message : undefined
   for (const { object, subject, rules, webhook: entry, policy } of ruleSets) {
     const hasNamespaces = entry?.matchScope.namespaces?.length !== 0
     const request = drainRequests.find(
@@ -87,7 +95,7 @@ export async function* checkDrainAdmission(
         yield { code: 'webhook-blocks-drain', object, reason, isBreaking: true }
         continue
       }
-      const gap = pendingCount > 0 ? 'Timed out checking its status.' : findGap(entry, status)
+      const gap = pendingCount > 0 ? 'Timed out checking its status.' : findGap(entry, status, metricsError)
       if (gap !== undefined) check.incomplete.add(`${subject} may block drains. ${gap}`)
     }
     const canDeny = entry !== undefined || policy?.bindings.some(({ actions }) => actions.includes('Deny'))
