@@ -47,3 +47,11 @@ it('keeps the verdict if nothing else fits', () => {
     omittedItems: { '.status': 1 },
   })
 })
+
+it.each(['unknown', 'incomplete'])('counts and keeps an allowed workload whose Pods are %s', verdict => {
+  const unknown = { verdict: 'allowed', pods: { verdict } }
+  const traces = [...repeat(100, { verdict: 'allowed', pods: { verdict: 'allowed' } }), unknown]
+  const result = JSON.parse(formatResult({ traces }, 1000))
+  expect(result.counts.traces).toEqual({ total: 101, allowed: 101, podsUnknown: 1 })
+  expect(result.traces[0]).toEqual(unknown)
+})

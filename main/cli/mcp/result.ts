@@ -1,5 +1,5 @@
 /** Turns the JSON of a command into a compact tool result that starts with its verdicts and totals. */
-import { at, type Fields, fieldsOf, isMapping, textAt } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, isMapping, textAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
 const summaryKeys = ['version', 'verdict', 'summary', 'totals', 'status']
@@ -55,23 +55,31 @@ function outcomeOf(item: unknown): string {
   return outcomeKeys.map(key => textAt(item, key)).find(Boolean) ?? ''
 }
 
+function podOutcomeOf(item: unknown): string {
+  const verdict = textAt(item, 'pods', 'verdict')
+  return verdict === 'incomplete' ? 'unknown' : verdict
+}
+
 /** For example `{ traces: { total: 3, allowed: 2, denied: 1 } }`. Empty lists are left out. */
 function countItems(output: Fields): Fields {
   const entries = Object.entries(output).flatMap(([key, items]) => {
     if (!Array.isArray(items) || items.length === 0) return []
     const groups = Map.groupBy(items.map(outcomeOf).filter(Boolean), outcome => outcome)
     const byOutcome = Object.fromEntries([...groups].map(([outcome, { length }]) => [outcome, length]))
-    const podsDenied = items.filter(item => textAt(item, 'pods', 'verdict') === 'denied').length
-    return [[key, { total: items.length, ...byOutcome, ...(podsDenied > 0 && { podsDenied }) }]]
+    const byPodVerdict = Map.groupBy(items, podOutcomeOf)
+    const podsDenied = byPodVerdict.get('denied')?.length
+    const podsUnknown = byPodVerdict.get('unknown')?.length
+    return [[key, { total: items.length, ...byOutcome, podsDenied, podsUnknown }]]
   })
   return Object.fromEntries(entries)
 }
 
-/** Lower is more important. A workload can be allowed although its Pods are denied. */
+/** Lower is more important. A workload can be allowed although its Pods are denied or unknown. */
 function rankOf(item: unknown): number {
   const outcome = outcomeOf(item)
-  if (severeOutcomes.has(outcome) || outcomeOf(at(item, 'pods')) === 'denied') return 0
-  return uneventfulOutcomes.has(outcome) ? 2 : 1
+  const podOutcome = podOutcomeOf(item)
+  if (severeOutcomes.has(outcome) || podOutcome === 'denied') return 0
+  return uneventfulOutcomes.has(outcome) && podOutcome !== 'unknown' ? 2 : 1
 }
 
 function shorten(output: Fields, maxItems: number): Readonly<Record<'content' | 'omittedItems', Fields>> {
