@@ -75,7 +75,10 @@ class TemporaryFile {
   #isOpen = true
 
   constructor(file: string, options: SaveOptions) {
-    fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
+    const folder = path.dirname(file)
+    // On Windows, even a recursive mkdir fails for the root of a drive.
+    if (!fs.statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+      fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
     this.#options = options
     this.#replaced = options.isNew ? undefined : fs.statSync(file, { throwIfNoEntry: false })
     this.#target = this.#replaced === undefined ? file : fs.realpathSync(file)
