@@ -223,3 +223,15 @@ it.each(delayedResources)(
   },
   180_000,
 )
+
+// Concurrent probes share their watches, so a slow one can start after the delayed kind has arrived.
+it('finds a drain blocker if the upgrade check is the first to request the late EndpointSlices', async () => {
+  const result = await withEngine({ type: 'delay', target: 'endpointslices' }, async engine => {
+    const { context } = await openContext(engine, 'faulty')
+    const eventSubject = { namespace: '', uid: '' }
+    return streamProbes
+      .find(({ name }) => name === 'upgrade.kubernetes')
+      ?.run({ engine, context, reference: context, manifest: '', eventSubject })
+  })
+  expect(JSON.stringify(result?.claims)).toContain('own-pods')
+})
