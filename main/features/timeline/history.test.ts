@@ -73,6 +73,16 @@ describe('comparison', () => {
     expect(readIndex(folder).changes).toMatchObject([{ summary: 'spec.a: 1 → 2', manager: '' }])
   })
 
+  it('reports a change of data that is not saved, but not a status update', () => {
+    const spec = (password: string): object => ({
+      rules: [{ generate: { kind: 'Secret', data: { stringData: { password } } } }],
+    })
+    record(0, [policy(1, spec('first'))])
+    record(1, [policy(2, spec('second'))])
+    record(2, [{ ...policy(2, spec('second')), status: { ready: true } }])
+    expect(summaries()).toEqual(['Updated'])
+  })
+
   it('reports a replaced object as deleted and created', () => {
     record(0, [policy(1, {})])
     record(1, [policy(1, {}, { uid: '2' })])

@@ -4,6 +4,7 @@
  */
 import type { TimeSpan } from '#shared/ipc/index.ts'
 import { apiVersionOf, identityOf, type ResourceInfo, tryParseJsonExact } from '#shared/kube/index.ts'
+import { notSavedText } from '#shared/secrets/index.ts'
 import { describeDifferences, fingerprintOf, toStoredText } from './content.ts'
 import {
   type Entry,
@@ -139,14 +140,17 @@ function compareVersions(folder: string, before?: Entry, after?: SavedObject): r
   const versions = [before?.content ?? '', after?.entry.content ?? '']
   if (before !== undefined && after?.entry.uid === before.uid) {
     // With the same fingerprint, the content differs only by API version or by the defaults of a new release.
-    if (versions[0] === versions[1] || after.entry.fingerprint === before.fingerprint) return []
+    if (after.entry.fingerprint === before.fingerprint) return []
+    const isSameText = versions[0] === versions[1]
+    // Equal versions can still differ in the data that is not saved.
+    if (isSameText && !readVersion(folder, before.content)?.includes(notSavedText)) return []
     // A write that only removes fields adds no entry.
     const writes = after.entry.writes.filter(write => !before.writes.includes(write))
     const [time, ...words] = writes.at(-1)?.split(' ') ?? []
     // After several writes, it is unknown which of them made each change. Each one has a row of its own.
     const manager = writes.length === 1 ? words.join(' ') : ''
     const [old, current] = versions.map(id => tryParseJsonExact(readVersion(folder, id) ?? ''))
-    const summary = old && current ? describeDifferences(old, current) : 'Updated'
+    const summary = old && current && !isSameText ? describeDifferences(old, current) : 'Updated'
     return summary ? [{ type: 'updated', time: Number(time ?? 0), manager, summary, versions }] : []
   }
   const changes: Difference[] = []
