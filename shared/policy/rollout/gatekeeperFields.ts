@@ -18,8 +18,9 @@ import { setField } from './objects.ts'
 export const matchPath: readonly string[] = ['spec', 'match']
 const actionPath = ['spec', 'enforcementAction']
 const scopedPath = ['spec', 'scopedEnforcementActions']
-const withoutNative = [{ name: 'validation.gatekeeper.sh' }, { name: 'audit.gatekeeper.sh' }]
-const admissionPoints = ['*', 'validation.gatekeeper.sh', 'vap.k8s.io']
+const webhookPoint = 'validation.gatekeeper.sh'
+const nativePoint = 'vap.k8s.io'
+const admissionPoints = ['*', webhookPoint, nativePoint]
 
 export const matchOf = (constraint: KubeObject): Fields => fieldsOf(at(constraint, ...matchPath))
 const actionOf = (constraint: KubeObject): string => textAt(constraint, ...actionPath) || 'deny'
@@ -74,12 +75,20 @@ function withoutKinds(constraint: KubeObject, removed: readonly ResourceInfo[]):
     : setField(constraint, [...matchPath, 'kinds'], kinds)
 }
 
+/** A native policy that Gatekeeper generates ignores `match.scope`, so the webhook must run the copy instead. */
 function withNamespacedScope(constraint: KubeObject): KubeObject {
   const action = actionOf(constraint)
+  const entries =
+    action === 'scoped' ? listAt(constraint, ...scopedPath) : [{ action, enforcementPoints: [{ name: '*' }] }]
   const narrowed = setField(constraint, [...matchPath, 'scope'], 'Namespaced')
-  if (action === 'scoped') return narrowed
-  // A native policy that Gatekeeper generates ignores `match.scope`, so it must not run the copy.
-  return setField(setField(narrowed, actionPath, 'scoped'), scopedPath, [
-    { action, enforcementPoints: withoutNative },
-  ])
+  return setField(setField(narrowed, actionPath, 'scoped'), scopedPath, entries.map(withoutNativePoint))
+}
+
+function withoutNativePoint(entry: unknown): Fields {
+  const names = listAt(entry, 'enforcementPoints').flatMap(point => {
+    const name = textAt(point, 'name')
+    if (name === '*') return [webhookPoint, 'audit.gatekeeper.sh']
+    return name === nativePoint ? webhookPoint : name
+  })
+  return { ...fieldsOf(entry), enforcementPoints: [...new Set(names)].map(name => ({ name })) }
 }

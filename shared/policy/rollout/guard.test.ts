@@ -192,6 +192,21 @@ describe('Gatekeeper', () => {
   })
 
   test.each([
+    ['*', ['validation.gatekeeper.sh', 'audit.gatekeeper.sh']],
+    ['vap.k8s.io', ['validation.gatekeeper.sh']],
+  ])('keeps a copy for the enforcement point %s from denying cluster-scoped objects', (point, expected) => {
+    const spec = {
+      match: { kinds: [{ kinds: ['Pod', 'Node'] }] },
+      enforcementAction: 'scoped',
+      scopedEnforcementActions: [{ action: 'warn', enforcementPoints: [{ name: point }] }],
+    }
+    const [copy] = enforced(policy, withSpec('pod-owner', spec), ['media'])
+    expect(at(copy, 'spec', 'scopedEnforcementActions')).toEqual([
+      { action: 'deny', enforcementPoints: expected.map(name => ({ name })) },
+    ])
+  })
+
+  test.each([
     { match: {} },
     {
       enforcementAction: 'scoped',
