@@ -117,7 +117,7 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
       const replaced = isAppError(live) ? null : live
       if (part.role === 'exception') return isolateException(copy, replaced, object)
       return part.role === 'parameter'
-        ? isolateParameter(copy, replaced, await getOthers())
+        ? isolateParameter(copy, replaced, await getOthers(), part.ref.resource.resource)
         : isolateBinding(copy, replaced)
     },
   )
@@ -136,7 +136,7 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
   }
 }
 
-/** Reads the target's other policies that can have parameters. Returns null unless all could be read. */
+/** Reads the target's other policies that can read other objects. Returns null unless all could be read. */
 async function readOtherPolicies(
   catalog: PolicyCatalog,
   own: CatalogPolicy | undefined,
@@ -145,12 +145,17 @@ async function readOtherPolicies(
   if (
     catalog.sources.some(
       ({ kind, state }) =>
-        /Policy(Binding)?$|kyverno\.io$/.test(kind) && (state === 'unreadable' || state === 'loading'),
+        /(Policy(Binding)?|ConstraintTemplate|kyverno\.io|templates\.gatekeeper\.sh)$/.test(kind) &&
+        (state === 'unreadable' || state === 'loading'),
     )
   )
     return null
   const candidates = catalog.policies.filter(
-    item => item !== own && (item.paramKind || item.ref?.resource.group === 'kyverno.io'),
+    item =>
+      item !== own &&
+      (item.paramKind ||
+        item.kind === 'ConstraintTemplate' ||
+        item.ref?.resource.group.endsWith('kyverno.io')),
   )
   const others = await mapConcurrent(candidates, concurrency, async item => {
     const refs = [item, ...item.bindings.filter(({ parameter }) => parameter !== null)].flatMap(

@@ -41,7 +41,29 @@ test('leaves out a changed ConfigMap that another policy reads or may read', () 
   const parameter = manifest('v1', 'ConfigMap', 'shop/limits')
   const rules = [{ context: [{ configMap: { namespace: 'shop', name: 'limits' } }] }]
   const others = [{ policy: { ...policy, spec: { rules } }, bindings: [] }]
-  expect(isolateParameter(parameter, null, others).object).toBeNull()
-  expect(isolateParameter(parameter, null, null).object).toBeNull()
-  expect(isolateParameter(parameter, parameter, others).object).toBe(parameter)
+  expect(isolateParameter(parameter, null, others, 'configmaps').object).toBeNull()
+  expect(isolateParameter(parameter, null, null, 'configmaps').object).toBeNull()
+  expect(isolateParameter(parameter, parameter, others, 'configmaps').object).toBe(parameter)
+})
+
+test.each([
+  [{ expression: 'resource.Get("v1", "configmaps",\n"shop", "limits")' }, true],
+  [{ expression: "resource.get('v1', 'configmaps', string(variables.ns), 'limits')" }, true],
+  [{ expression: 'resource.List("v1", "configmaps", "")' }, true],
+  [{ expression: 'resource.List(variables.gvr, "shop")' }, true],
+  [{ expression: 'globalContext.Get("settings", "")' }, true],
+  [{ expression: 'resource.Get("v1", "configmaps", request.namespace, "other")' }, false],
+  [{ expression: 'resource.List("v1", "pods", "shop")' }, false],
+  [{ urlPath: '/api/v1/namespaces/{{ request.namespace }}/configmaps/limits' }, true],
+  [{ urlPath: '/api/v1/configmaps?limit=5' }, true],
+  [{ urlPath: '{{ path }}' }, true],
+  [{ urlPath: '/api/v1/namespaces/{{ request.namespace }}/pods' }, false],
+  [{ urlPath: '/api/v1/namespaces/{{ request.namespace }}' }, false],
+  [{ rego: 'data.inventory.namespace[ns].v1.ConfigMap.limits' }, true],
+  [{ rego: 'data.inventory.namespace[ns].v1.Service[_]' }, false],
+])('leaves out a ConfigMap if another policy has the lookup %j: %s', (spec, isLeftOut) => {
+  const other = { ...policy, ...('rego' in spec && { kind: 'ConstraintTemplate' }), spec }
+  const parameter = manifest('v1', 'ConfigMap', 'shop/limits')
+  const { object } = isolateParameter(parameter, null, [{ policy: other, bindings: [] }], 'configmaps')
+  expect(object).toBe(isLeftOut ? null : parameter)
 })

@@ -4,6 +4,7 @@ import { toPortableManifest } from '#main/features/writes/text/portable.ts'
 import { mayReadConfigMap } from '#shared/admission/engines/kyverno/context.ts'
 import { findUnmetRequirement, readSelector } from '#shared/admission/model/selectors.ts'
 import { at, fieldsOf, identityOf, isEqual, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { mayLookUp } from './lookups.ts'
 
 export interface IsolatedPart {
   /** Null if the part is left out. */
@@ -70,6 +71,7 @@ export function isolateParameter(
   parameter: KubeObject,
   existing: KubeObject | null,
   others: readonly OtherPolicy[] | null,
+  resource: string,
 ): IsolatedPart {
   const label = formatObjectName('parameter', identityOf(parameter))
   if (existing !== null && isEqual(toPortableManifest(existing), toPortableManifest(parameter)))
@@ -78,13 +80,15 @@ export function isolateParameter(
     return leaveOut(
       `The ${label} is left out, because the target has policies that could not be read and may use it.`,
     )
-  const users = others.filter(other =>
-    [parameter, existing ?? parameter].some(item => readsParameter(other, item)),
+  const users = others.filter(
+    other =>
+      mayLookUp(other.policy, parameter, resource) ||
+      [parameter, existing ?? parameter].some(item => readsParameter(other, item)),
   )
   if (users.length === 0) return { object: parameter, notes: [] }
   const names = users.map(({ policy }) => policy.metadata.name).join(', ')
   return leaveOut(
-    `The ${label} is left out, because it would also change these policies in the target: ${names}.`,
+    `The ${label} is left out, because it may also change these policies in the target: ${names}.`,
   )
 }
 
