@@ -2,15 +2,16 @@
 import { getEngineResources } from '#shared/admission/engines/engine.ts'
 import type { EngineObjects } from '#shared/admission/engines/model.ts'
 import { readSelector } from '#shared/admission/model/selectors.ts'
-import { at, getListError, itemsOf, type KubeObject } from '#shared/kube/index.ts'
+import { at, getListError, itemsOf, type KubeObject, textAt } from '#shared/kube/index.ts'
 import { admissionGroup } from '../audit/overlay.ts'
 import type { CatalogNamespace } from '../catalog/types.ts'
 import type { ActionPair } from './denyCopy.ts'
-import { findOriginal, listAll, setField, toChanges } from './objects.ts'
+import { findOriginal, listAll, nameLabel, setField, toChanges } from './objects.ts'
 import type { Changes } from './types.ts'
 
 /** Other values, such as `prod`, are likely to have a meaning outside admission. */
 const denyValuePattern = /^(deny|enforced?)$/i
+const replaceableValuePattern = /^(warn(ing)?|audit|dry-?run)?$/i
 
 /**
  * Returns a function that moves a namespace to an existing Deny binding, if changing one label does only that.
@@ -27,10 +28,15 @@ export function createLabelSwitch(
         readSelector(at(original, 'spec', 'matchResources', 'namespaceSelector')).requirements,
     )
     .flatMap(({ key, values }) => values.map(value => ({ key, value })))
-    .filter(({ key, value }) => denyValuePattern.test(value) && !mayBeUsedElsewhere(key, own, source))
+    .filter(
+      ({ key, value }) =>
+        key !== nameLabel && denyValuePattern.test(value) && !mayBeUsedElsewhere(key, own, source),
+    )
   return namespace => {
-    const label = labels.find(({ key, value }) =>
-      pairs.some(pair => pair.denies({ ...namespace, labels: { ...namespace.labels, [key]: value } })),
+    const label = labels.find(
+      ({ key, value }) =>
+        replaceableValuePattern.test(textAt(namespace.labels, key)) &&
+        pairs.some(pair => pair.denies({ ...namespace, labels: { ...namespace.labels, [key]: value } })),
     )
     if (label === undefined) return []
     const object = findOriginal(listAll(source, '', 'Namespace'), namespace.name)
@@ -45,8 +51,8 @@ function mayBeUsedElsewhere(key: string, own: readonly KubeObject[], source: Eng
   const isOwn = ({ kind, metadata }: KubeObject): boolean =>
     own.some(item => item.kind === kind && item.metadata.name === metadata.name)
   // Matches whole keys, so that `example.com/pss` is not found in `example.com/pss-seccomp`.
-  const mentionsKey = ({ spec, webhooks }: KubeObject): boolean =>
-    JSON.stringify([spec, webhooks])
+  const mentionsKey = ({ spec, specs, webhooks }: KubeObject): boolean =>
+    JSON.stringify([spec, specs, webhooks])
       .split(/[^\w./-]+/)
       .some(word => `.${word}.`.includes(`.${key}.`))
   return [...builtIn, ...getEngineResources(source.servedApis)]

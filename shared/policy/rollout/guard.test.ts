@@ -71,6 +71,30 @@ describe('a namespace label that selects the action', () => {
   })
 
   test.each([
+    ['its value is not an action', key, 'payments'],
+    ['it is the name of the namespace', 'kubernetes.io/metadata.name', 'audit'],
+  ])('is not overwritten if %s', (_, label, value) => {
+    const items = [
+      ...library.slice(0, 1),
+      binding('warn', 'p', 'Warn'),
+      binding('deny', 'p', 'Deny', select('enforced', label)),
+      namespaceWith(value, { [label]: value }),
+    ]
+    expect(enforced(toPolicy('p'), items, [value])).toMatchObject([{ metadata: { name: 'warn-enforced' } }])
+  })
+
+  test.each([
+    [
+      'a Cilium policy uses it',
+      [
+        deny,
+        manifest('cilium.io/v2', 'CiliumNetworkPolicy', 'shop/web', {
+          specs: [
+            { endpointSelector: { matchLabels: { [`io.cilium.k8s.namespace.labels.${key}`]: 'warn' } } },
+          ],
+        }),
+      ],
+    ],
     ['another policy uses it', [deny, binding('other', 'q', 'Deny', select('warn'))]],
     ['the Deny binding has other parameters', [setField(deny, ['spec', 'paramRef'], { name: 'strict' })]],
   ])('stays if %s', (_, others) => {

@@ -69,7 +69,7 @@ export function createNativeRollout({ kind, name }: RolloutPolicy, cluster: Clus
       ),
       ...(changes.some(({ after }) => after?.kind === 'Namespace')
         ? [
-            'The policy already has a Deny binding. This change sets the namespace label that the binding selects.',
+            'The policy already has a Deny binding. This change sets the namespace label that the binding selects. No other admission policy, webhook or network policy uses the label. Other tools were not checked.',
           ]
         : []),
     ],
