@@ -3,10 +3,10 @@ import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { ExemptRequest, RolloutRequest } from '#shared/ipc/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
-import { fieldsOf, findObject, parseApiVersion } from '#shared/kube/index.ts'
+import { fieldsOf, findObject, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 import { isWorkloadKind, ownerDepth } from '#shared/policy/audit/owners.ts'
 import { enforce } from '#shared/policy/rollout/guard.ts'
-import { describeExemption } from '#shared/policy/rollout/objects.ts'
+import { describeExemption, listAll } from '#shared/policy/rollout/objects.ts'
 import { createRollout } from '#shared/policy/rollout/rollout.ts'
 import type { Exemption, Rollout, RolloutChange } from '#shared/policy/rollout/types.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -16,7 +16,20 @@ export type TitledChange = RolloutChange & { readonly title: string }
 export function buildChange(request: RolloutRequest, cluster: ClusterState): TitledChange {
   const rollout = createRollout(request.policy, cluster)
   const result = buildRequested(request, rollout, cluster)
+  for (const { before, after } of result.changes)
+    if (before === null && after !== null) assertNameUnused(after, cluster)
   return { ...result, warnings: [...result.warnings, ...rollout.getWarnings(result.changes)] }
+}
+
+/** A saved file would overwrite the other object, and the exceptions for a copy would apply to it. */
+function assertNameUnused({ apiVersion, kind, metadata }: KubeObject, source: EngineObjects): void {
+  const { namespace, name } = metadata
+  const existing = listAll(source, parseApiVersion(apiVersion).group, kind, namespace)
+  if (existing.some(item => item.metadata.name === name))
+    throw appError(
+      'invalid',
+      `Cannot create ${kind} ${name}, because another object has that name. Select another action, or edit the YAML instead.`,
+    )
 }
 
 function buildRequested(

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest'
+import type { RolloutRequest } from '#shared/ipc/index.ts'
+import type { ContextId, KubeObject } from '#shared/kube/index.ts'
+import type { RolloutPolicy } from '#shared/policy/rollout/types.ts'
+import {
+  binding,
+  manifest,
+  namespaceWith,
+  nativePolicy,
+  requestRule,
+  toPolicy,
+} from '#test/live/rollout/manifests.ts'
+import { sourceOf } from '#test/support/rolloutCluster.ts'
+import { buildChange, type TitledChange } from './change.ts'
+
+const matchConstraints = { resourceRules: [requestRule('configmaps')] }
+const native = [
+  nativePolicy('p', matchConstraints, [{ expression: 'false' }, { expression: 'true' }]),
+  binding('p', 'p', 'Warn'),
+  namespaceWith('shop'),
+  manifest('v1', 'ConfigMap', 'shop/limits'),
+]
+const denyInShop: RolloutRequest['change'] = { type: 'denyIn', namespaces: ['shop'] }
+
+function build(
+  policy: RolloutPolicy,
+  change: RolloutRequest['change'],
+  objects: readonly KubeObject[],
+): TitledChange {
+  return buildChange({ context: 'test' as ContextId, policy, change }, sourceOf(objects))
+}
+
+test.each(['ValidatingAdmissionPolicy', 'ValidatingPolicy'])(
+  'refuses a copy for a %s if its name is in use',
+  kind => {
+    const spec = { matchConstraints, validationActions: ['Warn'] }
+    const kyverno = ['p', 'p-enforced'].map(name =>
+      manifest('policies.kyverno.io/v1', 'ValidatingPolicy', name, { spec }),
+    )
+    const objects = [...native, binding('p-enforced', 'other', 'Deny'), ...kyverno]
+    expect(() => build(toPolicy('p', kind), denyInShop, objects)).toThrow('another object has that name')
+  },
+)
