@@ -81,7 +81,14 @@ export function createNativeRollout({ kind, name }: RolloutPolicy, cluster: Clus
         denyIn(group, namespaces, groups.size === 1 ? cluster : null),
       )
     },
-    exempt: exemption => exemptFromNative(policy, exemption, cluster),
+    exempt: exemption => {
+      const { changes, warnings } = exemptFromNative(policy, exemption, cluster)
+      const names = pairs.map(({ original }) => original.metadata.name).join(', ')
+      const shared = `The exception applies to all bindings and their parameters, including those that the workload passes: ${names}.`
+      const hasSeveralChecks =
+        groups.size > 1 || bindings.some(item => at(item, 'spec', 'paramRef', 'selector'))
+      return { changes, warnings: hasSeveralChecks ? [...warnings, shared] : warnings }
+    },
   }
 }
 

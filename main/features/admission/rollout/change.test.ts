@@ -21,6 +21,12 @@ const native = [
   manifest('v1', 'ConfigMap', 'shop/limits'),
 ]
 const denyInShop: RolloutRequest['change'] = { type: 'denyIn', namespaces: ['shop'] }
+const exempt: RolloutRequest['change'] = {
+  type: 'exempt',
+  scope: 'workload',
+  reason: 'Ticket 42',
+  object: { apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'limits' },
+}
 
 function build(
   policy: RolloutPolicy,
@@ -41,3 +47,9 @@ test.each(['ValidatingAdmissionPolicy', 'ValidatingPolicy'])(
     expect(() => build(toPolicy('p', kind), denyInShop, objects)).toThrow('another object has that name')
   },
 )
+
+test('lists the other bindings that an exception lifts', () => {
+  const other = binding('hard-limit', 'p', 'Deny', { paramRef: { name: 'limits' } })
+  expect(build(toPolicy('p'), exempt, [...native, other]).warnings.at(-1)).toContain('hard-limit, p')
+  expect(build(toPolicy('p'), exempt, native).warnings).toEqual([expect.stringContaining('1 of 2')])
+})
