@@ -17,7 +17,7 @@ const maxStoredPods = 3
 
 /** The workload and what its controller creates. An exception must lift what any of them violates. */
 export function listExemptObjects(
-  { workload: manifest, info, namespace }: Exemption,
+  { workload: manifest, info, namespace, limits }: Exemption,
   cluster: ClusterState,
 ): readonly KubeObject[] {
   const object = { ...manifest, metadata: { ...manifest.metadata, ...(namespace && { namespace }) } }
@@ -29,7 +29,7 @@ export function listExemptObjects(
   const workload = decoded.type === 'decoded' ? { ...object, ...decoded.object } : object
   if (!isWorkloadKind(workload.kind)) return [workload]
   const storedPods = findStoredPods(workload, cluster).slice(0, maxStoredPods)
-  const next = predictNextPod(workload, cluster, { policyCache: new PolicyCache() })
+  const next = predictNextPod(workload, cluster, { ...limits, policyCache: new PolicyCache() })
   return [workload, ...createPodOwner(workload), ...storedPods, ...(next === null ? [] : [next.pod])]
 }
 

@@ -56,7 +56,13 @@ function findFailedFields(
       cluster,
       ({ kind, metadata }) => kind === policy.kind && metadata.name === policy.metadata.name,
     ),
-    { policyCache: new PolicyCache(), user: exemptUser, webhooks: new Set(), isExhaustive: true },
+    {
+      ...exemption.limits,
+      policyCache: new PolicyCache(),
+      user: exemptUser,
+      webhooks: new Set(),
+      isExhaustive: true,
+    },
   )
   const findings = listExemptObjects(exemption, cluster).flatMap(object => {
     const info = cluster.servedApis.resources.find(

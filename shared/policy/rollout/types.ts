@@ -1,5 +1,6 @@
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { AuditorOptions } from '../audit/auditor.ts'
 import type { ObjectChange } from '../audit/types.ts'
 import type { CatalogBinding, CatalogNamespace, CatalogPolicy } from '../catalog/types.ts'
 
@@ -39,6 +40,8 @@ export interface Exemption {
   /** The rule of a ClusterPolicy or Policy. Defaults to all rules. */
   readonly rule?: string | undefined
   readonly reason: string
+  /** Stops the evaluation that finds what the workload violates. */
+  readonly limits?: Pick<AuditorOptions, 'isCanceled' | 'beforePolicy'>
 }
 
 export interface RolloutChange {

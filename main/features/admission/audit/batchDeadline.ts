@@ -2,7 +2,7 @@ import { AppError } from '#shared/errors/index.ts'
 
 export const batchTimeoutReason = 'BatchTimeout'
 
-/** Ends a slow batch inside the worker. A job timeout would stop the worker, and lose all findings with it. */
+/** Ends a slow evaluation from the inside. A job timeout would stop the worker, and lose all findings with it. */
 export class BatchDeadline {
   readonly #timeoutMs: number
   #startedAt = Number.POSITIVE_INFINITY

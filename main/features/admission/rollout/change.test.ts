@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { RolloutRequest } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
 import type { RolloutPolicy } from '#shared/policy/rollout/types.ts'
@@ -52,4 +52,14 @@ test('lists the other bindings that an exception lifts', () => {
   const other = binding('hard-limit', 'p', 'Deny', { paramRef: { name: 'limits' } })
   expect(build(toPolicy('p'), exempt, [...native, other]).warnings.at(-1)).toContain('hard-limit, p')
   expect(build(toPolicy('p'), exempt, native).warnings).toEqual([expect.stringContaining('1 of 2')])
+})
+
+test('builds no exception if the evaluation times out', () => {
+  const now = vi
+    .spyOn(performance, 'now')
+    .mockReturnValueOnce(0)
+    .mockReturnValueOnce(0)
+    .mockReturnValue(60_000)
+  onTestFinished(() => now.mockRestore())
+  expect(() => build(toPolicy('p'), exempt, native)).toThrow('Timed out after 5 s while evaluating p.')
 })

@@ -10,6 +10,10 @@ import { describeExemption, listAll } from '#shared/policy/rollout/objects.ts'
 import { createRollout } from '#shared/policy/rollout/rollout.ts'
 import type { Exemption, Rollout, RolloutChange } from '#shared/policy/rollout/types.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { BatchDeadline } from '../audit/batchDeadline.ts'
+
+/** Narrowing an exception blocks the main process, and CEL's cost budget limits only one binding and parameter. */
+const exemptTimeoutMs = 5000
 
 export type TitledChange = RolloutChange & { readonly title: string }
 
@@ -50,7 +54,13 @@ function buildRequested(
     return { ...enforce(policy, cluster, change.namespaces), title }
   }
   const exemption = toExemption(change, cluster)
-  return { ...rollout.exempt(exemption), title: `Exempt ${describeExemption(exemption)} from ${name}` }
+  const deadline = new BatchDeadline(exemptTimeoutMs)
+  deadline.start()
+  const limits = { isCanceled: (): boolean => deadline.isExpired, beforePolicy: deadline.beforePolicy }
+  const result = rollout.exempt({ ...exemption, limits })
+  // An interrupted validation counts as failed, so the exception would lift it.
+  deadline.throwIfExpired()
+  return { ...result, title: `Exempt ${describeExemption(exemption)} from ${name}` }
 }
 
 /** Follows the controllers of Pods, ReplicaSets and Jobs, as the Violations table does. */
