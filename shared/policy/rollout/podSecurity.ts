@@ -1,3 +1,4 @@
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { findViolations } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
 import {
@@ -38,11 +39,24 @@ export function createPodSecurityRollout({ name }: RolloutPolicy, cluster: Clust
     names: [],
     rules: [],
     getChecks: namespace => getChecks(namespace, name, cluster.minor),
-    getWarnings: () => [],
+    getWarnings: describeReplacedDefault,
     setAction: action => all.flatMap(namespace => setAction(namespace, name, action)),
     denyIn: names => names.flatMap(item => setAction(findOriginal(all, item), name, 'Deny')),
     exempt: exemption => exemptNamespace(findOriginal(all, exemption.namespace), exemption, cluster),
   }
+}
+
+/** A label replaces the default in the API server's configuration, which no API exposes. */
+function describeReplacedDefault(changes: Changes): readonly string[] {
+  const names = changes.flatMap(({ before, after }) => {
+    const hadLabel = textAt(before, 'metadata', 'labels', `${labelPrefix}enforce`) !== ''
+    const { enforce } = readPolicy(objectAt(after, 'metadata', 'labels'))
+    return hadLabel || formatLevel(enforce) === 'restricted:latest' ? [] : textAt(after, 'metadata', 'name')
+  })
+  if (names.length === 0) return []
+  return [
+    `The enforce label replaces the cluster’s default level in ${formatNameList(names)}. Gatehouse cannot read that default. If it is stricter, this change allows more Pods.`,
+  ]
 }
 
 /** Includes what the enforced level forbids, because a namespace can enforce only one level. */

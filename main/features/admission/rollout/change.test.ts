@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { RolloutRequest } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
-import type { RolloutPolicy } from '#shared/policy/rollout/types.ts'
+import { podSecurityKind, type RolloutPolicy } from '#shared/policy/rollout/types.ts'
 import {
   binding,
   manifest,
@@ -62,4 +62,14 @@ test('builds no exception if the evaluation times out', () => {
     .mockReturnValue(60_000)
   onTestFinished(() => now.mockRestore())
   expect(() => build(toPolicy('p'), exempt, native)).toThrow('Timed out after 5 s while evaluating p.')
+})
+
+test.each([
+  ['baseline', {}, true],
+  ['baseline', { 'pod-security.kubernetes.io/enforce': 'privileged' }, false],
+  ['restricted', {}, false],
+])('warns that %s may be below the cluster’s default for the labels %j: %s', (level, labels, isWarned) => {
+  const namespace = namespaceWith('shop', { ...labels, 'pod-security.kubernetes.io/warn': level })
+  const { warnings } = build(toPolicy(`${level}:latest`, podSecurityKind), denyInShop, [namespace])
+  expect(warnings.join().includes('default level')).toBe(isWarned)
 })
