@@ -26,6 +26,15 @@ export function hasPods(workload: KubeObject): boolean {
   return workload.kind === 'Pod' || fields.some(field => Boolean(at(workload, 'status', field)))
 }
 
+/** False if all Pods come from an older template, as in a paused Deployment or with the OnDelete strategy. */
+export function hasCurrentPods(workload: KubeObject): boolean {
+  if (!['Deployment', 'StatefulSet', 'DaemonSet'].includes(workload.kind)) return hasPods(workload)
+  const { observedGeneration, updatedReplicas, updatedNumberScheduled } = fieldsOf(workload.status)
+  return (
+    observedGeneration === workload.metadata.generation && Boolean(updatedReplicas ?? updatedNumberScheduled)
+  )
+}
+
 /** Returns null if the object creates no more Pods, or if its owner has the template. */
 export function predictNextPod(
   workload: KubeObject,

@@ -8,7 +8,7 @@ import {
   type ImpactGroup,
   type ImpactItem,
 } from '#shared/policy/audit/impact.ts'
-import { hasPods, type NextPod } from '#shared/policy/audit/nextPod.ts'
+import { hasCurrentPods, hasPods, type NextPod } from '#shared/policy/audit/nextPod.ts'
 import { getLevelChange, getPodSecurityImpact, type LevelChange } from '#shared/policy/audit/podSecurity.ts'
 import type { AuditedObject } from '#shared/policy/audit/types.ts'
 import type { WriteReview } from './messages.ts'
@@ -56,9 +56,14 @@ export class ReviewCounter {
         item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
       ) ?? info
     if (next === undefined) this.#count(object.kind, owner, ownerInfo, items)
-    else if (!hasPods(object)) this.#count(object.kind, owner, ownerInfo, this.#toIdleItems(items, next))
+    else if (!hasPods(object)) this.#count(object.kind, owner, ownerInfo, toIdleItems(items))
     else if (items.length > 0)
       this.#deferred.push([object.kind, owner, ownerInfo, toRunningItems(items, next, object)])
+    // Only stored Pods of the current template show what an unknown mutation adds.
+    if (this.#isReadiness && next?.uncertainty && !hasCurrentPods(object))
+      this.#count(object.kind, owner, ownerInfo, [
+        { type: 'unknown', source: 'New Pods', message: describeUncertainty(next.uncertainty) },
+      ])
   }
 
   end(): void {
@@ -81,16 +86,10 @@ export class ReviewCounter {
       item.type === 'podsDenied' ? { ...item, type: 'denied' } : item
     this.#impact.add(kind, owner, info, this.#isReadiness ? items.map(merge) : items)
   }
-
-  /** Without stored Pods, nothing shows what an unknown mutation adds. */
-  #toIdleItems(items: readonly ImpactItem[], { uncertainty }: NextPod): readonly ImpactItem[] {
-    const converted = items.map(
-      (item): ImpactItem => (item.type === 'denied' ? { ...item, type: 'podsDenied' } : item),
-    )
-    if (!this.#isReadiness || uncertainty === null) return converted
-    return [...converted, { type: 'unknown', source: 'New Pods', message: describeUncertainty(uncertainty) }]
-  }
 }
+
+const toIdleItems = (items: readonly ImpactItem[]): readonly ImpactItem[] =>
+  items.map(item => (item.type === 'denied' ? { ...item, type: 'podsDenied' } : item))
 
 /** If the stored Pods pass and the next one does not, an unknown mutation may be what makes them pass. */
 function toRunningItems(
