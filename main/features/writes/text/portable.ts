@@ -19,7 +19,7 @@ const protectionKeys: readonly RegExp[] = [
   /^(argocd\.argoproj\.io|(helm|kustomize)\.toolkit\.fluxcd\.io|kapp\.k14s\.io|cli-utils\.sigs\.k8s\.io)\//,
   /^helm\.sh\/resource-policy$/,
   /\/inject-(ca|apiserver-ca)/,
-  /\b(protect(ed|ion)?|prune|delet(e|ion)|keep|retain)\b/i,
+  /protect|prun(e|ing)|delet(e|ion)|retain|keep(?!er|alive)/i,
 ]
 
 function findKeyPaths({ metadata }: KubeObject, patterns: readonly RegExp[]): readonly FieldPath[] {
