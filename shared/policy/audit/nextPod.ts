@@ -93,3 +93,23 @@ export function toWorkloadResult(
     .map(finding => ({ ...finding, object, message: `New Pods: ${finding.message}` }))
   return { findings: violations, coverage: [], evaluations: 0 }
 }
+
+/** The next ReplicaSet of a Deployment, or the next Job of a CronJob. */
+export function createPodOwner({
+  apiVersion,
+  kind,
+  metadata: { name, namespace = '', uid = '' },
+  spec,
+}: KubeObject): readonly KubeObject[] {
+  const identity = {
+    name: `${name}-00000000`,
+    namespace,
+    ownerReferences: [{ apiVersion, kind, name, uid, controller: true }],
+  }
+  const { jobTemplate, template, replicas, selector } = fieldsOf(spec)
+  const metadata = { ...fieldsOf(at(jobTemplate ?? template, 'metadata')), ...identity }
+  if (kind === 'CronJob') return [{ apiVersion, kind: 'Job', metadata, spec: at(jobTemplate, 'spec') }]
+  return kind === 'Deployment'
+    ? [{ apiVersion, kind: 'ReplicaSet', metadata, spec: { replicas, selector, template } }]
+    : []
+}

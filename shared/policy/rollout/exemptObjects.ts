@@ -2,10 +2,10 @@ import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { decodeMutated } from '#shared/admission/evaluation/versions.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
-import { at, fieldsOf, itemsOf, type KubeObject, objectOf, withImplicitGroups } from '#shared/kube/index.ts'
+import { itemsOf, type KubeObject, objectOf, withImplicitGroups } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { createAuditRequest } from '../audit/auditor.ts'
-import { predictNextPod } from '../audit/nextPod.ts'
+import { createPodOwner, predictNextPod } from '../audit/nextPod.ts'
 import { isWorkloadKind } from '../audit/owners.ts'
 import type { Exemption } from './types.ts'
 
@@ -47,24 +47,4 @@ function findStoredPods(workload: KubeObject, cluster: ClusterState): readonly K
     '',
     'Pod',
   )
-}
-
-/** The next ReplicaSet of a Deployment, or the next Job of a CronJob. */
-function createPodOwner({
-  apiVersion,
-  kind,
-  metadata: { name, namespace = '', uid = '' },
-  spec,
-}: KubeObject): readonly KubeObject[] {
-  const identity = {
-    name: `${name}-00000000`,
-    namespace,
-    ownerReferences: [{ apiVersion, kind, name, uid, controller: true }],
-  }
-  const { jobTemplate, template, replicas, selector } = fieldsOf(spec)
-  const metadata = { ...fieldsOf(at(jobTemplate ?? template, 'metadata')), ...identity }
-  if (kind === 'CronJob') return [{ apiVersion, kind: 'Job', metadata, spec: at(jobTemplate, 'spec') }]
-  return kind === 'Deployment'
-    ? [{ apiVersion, kind: 'ReplicaSet', metadata, spec: { replicas, selector, template } }]
-    : []
 }

@@ -41,6 +41,7 @@ function warnIn(
 }
 
 const pods = requestRule('pods')
+const jobs = requestRule('jobs', ['CREATE'], 'batch')
 const scheduled = 'object.spec.nodeName != "control-1"'
 const denied = { violations: 1, isPartial: false }
 const unknown = { violations: 0, isPartial: true }
@@ -59,6 +60,8 @@ const readinessCases = [
     pods,
   ],
   ['injected-label', 'injected', unknown, '"testbed-1" in object.metadata.labels', pods],
+  ['job-ttl', 'nightly', unknown, 'has(object.spec.ttlSecondsAfterFinished)', jobs],
+  ['job-retries', 'nightly', { violations: 0, isPartial: false }, 'object.spec.backoffLimit == 1', jobs],
 ] as const
 
 beforeAll(async () => {
@@ -80,6 +83,16 @@ beforeAll(async () => {
     namespaceWith('limited', { flawed: 'true' }),
     manifest('v1', 'LimitRange', 'limited/defaults', {
       spec: { limits: [{ type: 'Container', default: { cpu: '1m' } }] },
+    }),
+    namespaceWith('nightly'),
+    manifest('batch/v1', 'CronJob', 'nightly/backup', {
+      spec: {
+        schedule: '@daily',
+        suspend: true,
+        jobTemplate: {
+          spec: { backoffLimit: 1, template: { spec: { ...podSpec(), restartPolicy: 'Never' } } },
+        },
+      },
     }),
     ...readUpstreamCases('pod-security', 'two-validations', 'not-ready'),
     ...readinessCases.flatMap(([name, namespace, , expression, rule]) =>

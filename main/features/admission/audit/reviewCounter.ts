@@ -21,6 +21,8 @@ export interface ObjectResults {
   readonly engines: readonly ObjectAuditResult[]
   /** Set if the results are those of the object's next Pod. */
   readonly next?: NextPod
+  /** Set if the results are those of a CronJob's next Job. */
+  readonly isNextJob?: boolean
 }
 
 const noResult: ObjectAuditResult = { findings: [], coverage: [], evaluations: 0 }
@@ -30,7 +32,7 @@ export class ReviewCounter {
   readonly #impact = new ImpactAggregator()
   readonly #isReadiness: boolean
   readonly #levelChanges: readonly LevelChange[]
-  /** The next Pods of running workloads. They count last, and only for what the stored Pods do not show. */
+  /** Next Jobs, and the next Pods of running workloads. They count last, for what stored objects do not show. */
   readonly #deferred: Parameters<ImpactAggregator['add']>[] = []
 
   constructor({ changes, isReadiness = false }: WriteReview) {
@@ -41,7 +43,7 @@ export class ReviewCounter {
   }
 
   add(
-    { object, info, native, engines, next }: ObjectResults,
+    { object, info, native, engines, next, isNextJob }: ObjectResults,
     owner: AuditedObject,
     cluster: ClusterState,
   ): void {
@@ -49,13 +51,14 @@ export class ReviewCounter {
       before && after ? compareResults(this.#isReadiness ? noResult : before, after) : [],
     )
     // A review already checks Pod Security on the template.
-    if (next === undefined || this.#isReadiness)
+    if (!isNextJob && (next === undefined || this.#isReadiness))
       items.push(...getPodSecurityImpact(next?.pod ?? object, this.#levelChanges, cluster.minor))
     const ownerInfo =
       cluster.servedApis.resources.find(
         item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
       ) ?? info
-    if (next === undefined) this.#count(object.kind, owner, ownerInfo, items)
+    if (isNextJob) this.#deferred.push([object.kind, owner, ownerInfo, toNextJobItems(items)])
+    else if (next === undefined) this.#count(object.kind, owner, ownerInfo, items)
     else if (!hasPods(object)) this.#count(object.kind, owner, ownerInfo, toIdleItems(items))
     else if (items.length > 0)
       this.#deferred.push([object.kind, owner, ownerInfo, toRunningItems(items, next, object)])
@@ -90,6 +93,12 @@ export class ReviewCounter {
 
 const toIdleItems = (items: readonly ImpactItem[]): readonly ImpactItem[] =>
   items.map(item => (item.type === 'denied' ? { ...item, type: 'podsDenied' } : item))
+
+/** The predicted Job has no defaults or mutations, which could make it pass. */
+const toNextJobItems = (items: readonly ImpactItem[]): readonly ImpactItem[] =>
+  items
+    .filter(({ type }) => type === 'denied' || type === 'unknown')
+    .map(item => ({ ...item, type: 'unknown', message: 'The policy may deny the next Job of a CronJob.' }))
 
 /** If the stored Pods pass and the next one does not, an unknown mutation may be what makes them pass. */
 function toRunningItems(

@@ -20,7 +20,7 @@ import {
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
-import { hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
+import { createPodOwner, hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
 import { admissionKindQuery, withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
 import { getLevelChange, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
@@ -74,6 +74,8 @@ export class AuditRun {
   #engineResources: readonly string[] = []
   /** The Pod resource, if the next Pods of workloads are checked too. */
   #futurePods: ResourceInfo | undefined
+  /** The Job resource, if the next Jobs of CronJobs are checked too. */
+  #futureJobs: ResourceInfo | undefined
   /** The workload resources that are read only for their next Pods. */
   #templateResources: readonly ResourceInfo[] = []
   #enginePolicyNames: readonly string[] = []
@@ -114,7 +116,10 @@ export class AuditRun {
     const engineOnly = getEngineResources(cluster, rules).filter(info => !byKey.has(resourceKey(info)))
     for (const info of engineOnly) byKey.set(resourceKey(info), info)
     this.#futurePods = scenarios.length > 1 && !this.#comparer ? byKey.get('/pods') : undefined
-    const workloads = this.#futurePods === undefined ? [] : podSecurityResources(cluster, review?.isReadiness)
+    this.#futureJobs = review?.isReadiness ? byKey.get('batch/jobs') : undefined
+    const workloads = podSecurityResources(cluster, review?.isReadiness).filter(
+      ({ kind }) => this.#futurePods || (this.#futureJobs && kind === 'CronJob'),
+    )
     this.#templateResources = workloads.filter(info => !byKey.has(resourceKey(info)))
     for (const info of this.#templateResources) byKey.set(resourceKey(info), info)
     // Listing Secrets raises alerts in many clusters, so skip them when previewing planned writes.
@@ -161,7 +166,7 @@ export class AuditRun {
       const pods = this.#auditNextPod(own, scenarios, cluster)
       if (!isFinal && !seenNamespaces.has(namespace)) isWaiting ||= this.#isWaiting(getDependencies())
       seenNamespaces.add(namespace)
-      return [own, ...pods]
+      return [own, ...pods, ...this.#auditNextJob(own, scenarios)]
     })
     const isInterrupted = this.#isCanceled()
     this.#deadline.throwIfExpired()
@@ -208,15 +213,16 @@ export class AuditRun {
     if (info === undefined || (this.#review === undefined && hasPods(own.object))) return []
     const options = { policyCache: this.#policyCache, isCanceled: this.#isCanceled }
     const next = predictNextPod(own.object, withSharedLists(cluster), options)
-    if (next === null) return []
-    const audit = (
-      key: 'auditor' | 'engines',
-      results: readonly ObjectAuditResult[],
-    ): readonly ObjectAuditResult[] =>
-      scenarios.map((scenario, index) =>
-        toWorkloadResult(scenario[key].audit(next.pod, info), toManifestRef(own.object), results[index]),
-      )
-    return [{ ...own, next, native: audit('auditor', own.native), engines: audit('engines', own.engines) }]
+    return next === null ? [] : [{ ...auditChild(own, next.pod, info, scenarios), next }]
+  }
+
+  #auditNextJob(own: ObjectResults, scenarios: readonly Scenario[]): readonly ObjectResults[] {
+    const info = this.#futureJobs
+    if (info === undefined || resourceKey(own.info) !== 'batch/cronjobs') return []
+    return createPodOwner(own.object).map(job => ({
+      ...auditChild(own, job, info, scenarios),
+      isNextJob: true,
+    }))
   }
 
   /** @param info null if the results are those of the object's next Pod */
@@ -358,6 +364,23 @@ export class AuditRun {
       comparison: this.#comparer?.results,
     }
   }
+}
+
+/** Evaluates an object that a workload's controller will create. */
+function auditChild(
+  own: ObjectResults,
+  child: KubeObject,
+  info: ResourceInfo,
+  scenarios: readonly Scenario[],
+): ObjectResults {
+  const audit = (
+    key: 'auditor' | 'engines',
+    results: readonly ObjectAuditResult[],
+  ): readonly ObjectAuditResult[] =>
+    scenarios.map((scenario, index) =>
+      toWorkloadResult(scenario[key].audit(child, info), toManifestRef(own.object), results[index]),
+    )
+  return { ...own, native: audit('auditor', own.native), engines: audit('engines', own.engines) }
 }
 
 function policyNamesOf(object: KubeObject): readonly string[] {
