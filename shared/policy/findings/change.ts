@@ -32,8 +32,8 @@ export function createFixDiff(
   )
   return {
     object: target,
-    before: printYaml(toExcerpt(hideSecretData(before), paths)),
-    after: printYaml(toExcerpt(hideSecretData(after), paths)),
+    before: printYaml(hideSecretData(toExcerpt(before, paths))),
+    after: printYaml(hideSecretData(toExcerpt(after, paths))),
     operations,
   }
 }
