@@ -7,7 +7,12 @@ const liveTests = (...names: readonly string[]): readonly string[] => names.map(
 
 /** The slowest files, in the order in which they start. */
 const slowestFiles = [
-  ...['watch/watches', 'watch/webPage', 'server/consequences', 'engine.findings', 'object/objects', 'compat'],
+  'plantedSecrets',
+  'engine.partialData',
+  'compat',
+  'mcp/server',
+  'watch/watches',
+  'engine.findings',
   ...liveTests('diagnosis/diagnosis'),
   ...liveTests(
     'connectionLifecycle',
