@@ -265,15 +265,12 @@ describe.concurrent('data loss', () => {
     const plannedEarlier = await plan(gadgets)
     const metadata = { labels: { tier: 'gold' }, finalizers: ['example.com/keep'] }
     await gadgets.patch('v1', gadgetName(lastIndex), 'editor', { metadata })
-    const rule = {
-      ...createRule(['*'], gadgets.group),
-      operations: ['UPDATE'],
-      resourceNames: [gadgetName(lastIndex)],
-    }
+    const rule = { ...createRule(['*'], gadgets.group), operations: ['UPDATE'] }
     const base = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: gadgets.group } }
     const jsonPatch = { expression: `[JSONPatch{${patch}}]` }
     const spec = {
       matchConstraints: { resourceRules: [rule] },
+      matchConditions: [{ name: 'marked', expression: 'has(oldObject.metadata.finalizers)' }],
       reinvocationPolicy: 'Never',
       mutations: [{ patchType: 'JSONPatch', jsonPatch }],
     }
@@ -290,8 +287,12 @@ describe.concurrent('data loss', () => {
     expect(reasonsOf(await execute(plannedEarlier))).toContain('LossyRewrite')
     expect(await readContent(gadgets)).toEqual(before)
     expect(await gadgets.versions()).toEqual(untouched)
+    const acceptedForLast = await plan(gadgets, { allowLoss: true })
+    await gadgets.patch('v1', gadgetName(0), 'editor', { metadata })
+    expect(reasonsOf(await execute(acceptedForLast))).toContain('LossyRewrite')
+    const withFirstKept = await readContent(gadgets)
     expect((await execute(await plan(gadgets, { allowLoss: true }))).phase).toBe('done')
-    expect(await readContent(gadgets)).not.toEqual(before)
+    expect(await readContent(gadgets)).not.toEqual(withFirstKept)
     await sharedCluster().kubectl(['delete', '-f', '-'], { input: manifest })
   })
 

@@ -9,10 +9,12 @@ import { type OperationContext, operationError, readTarget, type Target } from '
 import { findAdmissionChanges, lossError } from './losses.ts'
 import { getManagersOf, listAll, type Retirement } from './versions.ts'
 
+/** For each object, the messages about its losses that the user confirmed in the review. */
+type AcceptedLosses = ReadonlyMap<Target, readonly string[]>
+
 interface RewriteContext extends OperationContext {
   readonly retirement: Retirement
-  /** The messages about losses that the user confirmed in the review. */
-  readonly acceptedLosses: ReadonlySet<string>
+  readonly acceptedLosses: AcceptedLosses
 }
 
 export const maxRewritesPerSecond = 100
@@ -29,7 +31,7 @@ export function createRetireExecutor(
   planCtx: OperationContext,
   retirement: Retirement,
   objects: readonly Target[],
-  acceptedLosses: ReadonlySet<string>,
+  acceptedLosses: AcceptedLosses,
 ): Executor {
   return async (run, steps, signal, indices) => {
     const ctx: RewriteContext = { ...planCtx, signal, retirement, acceptedLosses }
@@ -91,7 +93,7 @@ async function rewrite(ctx: RewriteContext, run: RunHandle, index: number, targe
 /** The object or the admission configuration may have changed since the review. */
 async function assertContentKept(ctx: RewriteContext, target: Target): Promise<void> {
   const unreviewed = (await findAdmissionChanges(ctx, ctx.retirement, target)).filter(
-    loss => !ctx.acceptedLosses.has(loss),
+    loss => !ctx.acceptedLosses.get(target)?.includes(loss),
   )
   if (unreviewed.length > 0) throw lossError(unreviewed)
 }

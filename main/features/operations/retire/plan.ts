@@ -46,7 +46,8 @@ export const planRetireVersion: Planner<'retireVersion'> = async (ctx, targets, 
       `Nothing to retire: ${version} is not served, stored or used in managedFields.`,
     )
   const defaulted = formatDefaultedFields(retirement, rewrites)
-  const acceptedLosses = new Set(allowLoss ? rewrites.flatMap(({ losses }) => losses) : [])
+  const accepted = rewrites.filter(({ losses }) => allowLoss && losses.length > 0)
+  const acceptedLosses = new Map(accepted.map(rewrite => [rewrite, rewrite.losses]))
   return {
     title: `Retire ${version} of ${crd.ref.name}`,
     requests,
