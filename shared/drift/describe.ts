@@ -2,7 +2,6 @@
 
 import { type Change, compare, listChanges } from '#shared/diff/index.ts'
 import { at, type Fields, formatPath, isScalar, textAt } from '#shared/kube/index.ts'
-import { withoutFingerprints } from '#shared/secrets/index.ts'
 import { hashText, pluralize, truncate } from '#shared/text/index.ts'
 import { describeCrds, withExample } from './crds.ts'
 import { defaultOf } from './normalize.ts'
@@ -27,17 +26,32 @@ export function describeParts(reference: Part, part: Part, referenceName: string
   ]
   const more = all.length > maxPhrases ? ` and ${all.length - maxPhrases} more` : ''
   const summary = all.slice(0, maxPhrases).join(', ') + more || 'different content'
-  // Fingerprints of secret values change with every start, so only their paths count.
+  const unmaskedChanges =
+    reference.unmaskedJson || part.unmaskedJson
+      ? listChanges(compare(contentOf(unmask(reference)), contentOf(unmask(part))))
+      : changes
+  // The masks of Secrets and Helm values change with every start, so only their paths count.
   const digest = hashText(
-    withoutFingerprints(JSON.stringify([phrases, isMasked ? changes.map(({ path }) => path) : changes])),
+    JSON.stringify([phrases, isMasked ? changes.map(({ path }) => path) : unmaskedChanges]),
   )
   return [{ summary, digest, reference, part }]
 }
 
 export function describeAbsence(reference: Part | null, part: Part | null, summary: string): PartDifference {
-  const content =
-    part === null ? 'missing' : hasMaskedValues(part) ? 'extra' : hashText(withoutFingerprints(part.json))
-  return { summary, digest: `${summary} ${content}`, reference, part }
+  if (part === null) return { summary, digest: `${summary} missing`, reference, part }
+  const toDigest = (extra: Part): string =>
+    `${summary} ${hasMaskedValues(extra) ? 'extra' : hashText(unmask(extra).json)}`
+  return {
+    summary,
+    digest: toDigest(part),
+    ...(part.released && { releasedDigest: toDigest(part.released) }),
+    reference,
+    part,
+  }
+}
+
+function unmask({ link, json, unmaskedJson }: Part): Part {
+  return { link, json: unmaskedJson ?? json }
 }
 
 function hasMaskedValues({ link: { kind, ref } }: Part): boolean {

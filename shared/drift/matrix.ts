@@ -92,8 +92,12 @@ function listGaps(columns: readonly Column[], items: readonly DriftItem[]): Drif
 
 function toCell(id: string, { state, differences }: Comparison, expected: ReadonlySet<string>): DriftCell {
   if (state === 'same') return sameCell
-  const fingerprint =
-    state === 'unknown' ? '' : hashText([id, ...differences.map(({ digest }) => digest).sort()].join('\n'))
+  const toFingerprint = (digests: readonly string[]): string =>
+    state === 'unknown' ? '' : hashText([id, ...digests.toSorted()].join('\n'))
+  const released = toFingerprint(differences.map(({ digest, releasedDigest }) => releasedDigest ?? digest))
+  const fingerprint = expected.has(released)
+    ? released
+    : toFingerprint(differences.map(({ digest }) => digest))
   return {
     state,
     differences: differences.map(({ summary, part, reference }) => ({

@@ -58,23 +58,29 @@ export function findKyvernoQueries(reader: DriftReader, policy: KubeObject): rea
 /** One function for each set of used fields, because parts are cached by function. */
 const normalizers = new Map<string, (object: KubeObject) => Fields>()
 
+function getNormalizer(usedFields: readonly string[]): (object: KubeObject) => Fields {
+  return getOrCreate(normalizers, usedFields.join(), () => object => normalizeParameter(object, usedFields))
+}
+
 export function readParameters(
   reader: DriftReader,
   policy: Part,
   queries: readonly ParameterQuery[],
 ): Subject['related'] {
   if (queries.length === 0) return {}
-  const usedFields = findUsedFields(policy)
-  const normalize = getOrCreate(
-    normalizers,
-    usedFields.join(),
-    () => object => normalizeParameter(object, usedFields),
+  const normalize = getNormalizer(findUsedFields(policy))
+  const normalizeAsReleased = getNormalizer(
+    ['metadata', 'status'].filter(field => new RegExp(`params\\W{1,4}${field}`).test(policy.json)),
   )
+  const toPart = (object: KubeObject): Part => ({
+    ...reader.toPart(object, normalize),
+    ...(normalize !== normalizeAsReleased && { released: reader.toPart(object, normalizeAsReleased) }),
+  })
   const read = (isPerNamespace: boolean): RelatedParts => {
     const lists = queries
       .filter(query => Boolean(query.isPerNamespace) === isPerNamespace)
       .map(query => reader.list(query))
-    const parts = lists.flatMap(({ items }) => items.map(object => reader.toPart(object, normalize)))
+    const parts = lists.flatMap(({ items }) => items.map(toPart))
     return {
       parts: [...new Map(parts.map(part => [subjectId(part), part])).values()],
       gap: lists.find(({ gap }) => gap)?.gap ?? '',

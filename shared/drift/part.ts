@@ -13,6 +13,10 @@ export interface Part {
   readonly link: LinkedObject
   /** The fields as JSON with sorted keys, so that equal text means equal effect. */
   readonly json: string
+  /** Set if `json` has masks, which change with every start. Only for digests: it must never be shown. */
+  readonly unmaskedJson?: string
+  /** For a parameter: the fields that release c07f901f compared, if they are not the same. */
+  readonly released?: Part
 }
 
 export function contentOf({ json }: Part): Fields {

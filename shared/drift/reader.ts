@@ -27,6 +27,8 @@ export interface DriftSource {
   readonly serverVersion: string
   readonly now: number
   read(query: DriftQuery): ObjectListState
+  /** The original of an object with embedded Secret data. Never returns a Secret. */
+  getUnmasked?(object: KubeObject): KubeObject | undefined
 }
 
 export interface ListResult {
@@ -36,6 +38,9 @@ export interface ListResult {
 }
 
 type Normalizer = (object: KubeObject) => Fields | string
+
+const toJson = (content: Fields | string): string =>
+  typeof content === 'string' ? content : toSortedJson(content)
 
 const parts = new WeakMap<Normalizer, WeakMap<KubeObject, Part>>()
 
@@ -84,10 +89,11 @@ export class DriftReader {
     const { namespace, name } = identityOf(object)
     const { group, version } = parseApiVersion(object.apiVersion)
     const info = this.#resources.get(`${group}/${kind}`)
-    const content = normalize(object)
-    const part = {
+    const unmasked = this.source.getUnmasked?.(object)
+    const part: Part = {
       link: { kind, namespace, name, ref: info ? toRef({ ...info, version }, namespace, name) : null },
-      json: typeof content === 'string' ? content : toSortedJson(content),
+      json: toJson(normalize(object)),
+      ...(unmasked && { unmaskedJson: toJson(normalize(unmasked)) }),
     }
     // Discovery can add the kind while the source is being read, and the link is then incomplete.
     if (info !== undefined) cache.set(object, part)

@@ -24,6 +24,8 @@ export interface PartDifference {
   readonly summary: string
   /** Identifies the difference. It stays the same if both clusters get the same unrelated update. */
   readonly digest: string
+  /** The digest of the same difference in release c07f901f, whose marks still apply. */
+  readonly releasedDigest?: string
   readonly reference: Part | null
   readonly part: Part | null
 }

@@ -11,7 +11,6 @@ export {
   isMask,
   mayContainMask,
   notSavedText,
-  withoutFingerprints,
 } from './masks.ts'
 export { maskMessages, maskQuotedSecrets } from './quotedData.ts'
 export {

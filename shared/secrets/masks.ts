@@ -16,11 +16,6 @@ export function formatFingerprintMask(byteCount: number, fingerprint: string): s
   return `(${byteCount === 1 ? '1 byte' : `${byteCount} bytes`}, fingerprint ${fingerprint})`
 }
 
-/** Fingerprints change with every start, so anything that is stored must not depend on them. */
-export function withoutFingerprints(text: string): string {
-  return text.replace(/\(\d+ bytes?, fingerprint [0-9a-f]{6}\)/g, hiddenValueText)
-}
-
 /** A quick test of a whole document, in which the same words can also be ordinary text. */
 export function mayContainMask(text: string): boolean {
   return fixedMasks.some(mask => text.includes(mask)) || hasFingerprint(text)
@@ -31,5 +26,5 @@ export function isMask(value: string): boolean {
 }
 
 function hasFingerprint(text: string): boolean {
-  return withoutFingerprints(text) !== text
+  return /\(\d+ bytes?, fingerprint [0-9a-f]{6}\)/.test(text)
 }

@@ -55,6 +55,12 @@ export function createProfileStreams(
     const crds = view.register(new CrdSummaryWatch(view, crdStore))
     const readReleases = deps.releaseReader(view)
     const maskedObjects = new WeakMap<KubeObject, KubeObject>()
+    const originals = new WeakMap<KubeObject, KubeObject>()
+    const mask = (object: KubeObject): KubeObject => {
+      const masked = getOrCreate(maskedObjects, object, () => maskSecrets(object))
+      if (masked !== object && object.kind !== 'Secret') originals.set(masked, object)
+      return masked
+    }
     view.register({ close: api.session.state.subscribe(view.onChange) })
     view.register({ close: () => reducedCrds.clear() })
     let latest = { profile: createUnknownProfile('Loading…', true), revision: 0 }
@@ -67,12 +73,13 @@ export function createProfileStreams(
         if (query.group === helmKind.group && query.kind === helmKind.kind) return readReleases(sources)
         const list = readObjects(query)
         if (list.state !== 'known') return list
-        return {
-          ...list,
-          items: list.items.map(item => getOrCreate(maskedObjects, item, () => maskSecrets(item))),
-        }
+        return { ...list, items: list.items.map(mask) }
       }
-      const profile = await readProfile(api, { ...sources, read })
+      const profile = await readProfile(api, {
+        ...sources,
+        read,
+        getUnmasked: object => originals.get(object),
+      })
       // Most watch events are status updates. The revision makes the view publish, as maps are not in its JSON.
       if (discovery !== lastDiscovery || !isSameProfile(profile, latest.profile))
         latest = { profile, revision: latest.revision + 1 }
