@@ -35,13 +35,17 @@ export function hasCurrentPods(workload: KubeObject): boolean {
   )
 }
 
-/** Returns null if the object creates no more Pods, or if its owner has the template. */
+/** False if the object creates no more Pods, or if its owner has the template. */
+export function hasOwnNextPod(workload: KubeObject): boolean {
+  return !isWorkloadKind(mainOwner(workload)?.kind.kind ?? '') && !isFinishedJob(workload)
+}
+
 export function predictNextPod(
   workload: KubeObject,
   cluster: ClusterState,
   options: TraceRunOptions,
 ): NextPod | null {
-  if (isWorkloadKind(mainOwner(workload)?.kind.kind ?? '') || isFinishedJob(workload)) return null
+  if (!hasOwnNextPod(workload)) return null
   if (workload.kind === 'Pod' && workload.apiVersion === 'v1')
     return { pod: toUnscheduled(workload), uncertainty: null }
   const request = createPodRequest(objectOf(workload), workload.metadata.namespace ?? '')

@@ -1,7 +1,7 @@
 /** Enforce, Add exception and Try in another cluster do only what their reviews say. The policies stay installed. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { withValue } from '#shared/diff/index.ts'
-import { at, type KubeObject } from '#shared/kube/index.ts'
+import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { podSecurityKind } from '#shared/policy/rollout/types.ts'
 import { startCluster } from '../../cluster/harness/index.ts'
 import { isSoak } from '../../support/soak.ts'
@@ -42,6 +42,7 @@ function warnIn(
 
 const pods = requestRule('pods')
 const jobs = requestRule('jobs', ['CREATE'], 'batch')
+const claims = requestRule('persistentvolumeclaims', ['CREATE'])
 const scheduled = 'object.spec.nodeName != "control-1"'
 const denied = { violations: 1, isPartial: false }
 const unknown = { violations: 0, isPartial: true }
@@ -62,7 +63,22 @@ const readinessCases = [
   ['injected-label', 'injected', unknown, '"testbed-1" in object.metadata.labels', pods],
   ['job-ttl', 'nightly', unknown, 'has(object.spec.ttlSecondsAfterFinished)', jobs],
   ['job-retries', 'nightly', { violations: 0, isPartial: false }, 'object.spec.backoffLimit == 1', jobs],
+  ['claim-mode', 'stateful', unknown, 'object.spec.volumeMode == "Block"', claims],
+  [
+    'claim-label',
+    'stateful',
+    { violations: 0, isPartial: false },
+    'object.metadata.labels.app == "db"',
+    claims,
+  ],
+  ['ephemeral-mode', 'scratch', unknown, 'object.spec.volumeMode == "Block"', claims],
 ] as const
+
+const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+
+function scaledToZero(workload: KubeObject, fields: object = {}): KubeObject {
+  return { ...workload, spec: { ...fieldsOf(workload.spec), ...fields, replicas: 0 } }
+}
 
 beforeAll(async () => {
   const cluster = await startCluster({ nodes: 1 })
@@ -84,6 +100,17 @@ beforeAll(async () => {
     manifest('v1', 'LimitRange', 'limited/defaults', {
       spec: { limits: [{ type: 'Container', default: { cpu: '1m' } }] },
     }),
+    namespaceWith('stateful'),
+    scaledToZero(statefulSet('stateful', podSpec()), {
+      volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claimSpec }],
+    }),
+    namespaceWith('scratch'),
+    scaledToZero(
+      statefulSet('scratch', {
+        ...podSpec(),
+        volumes: [{ name: 'data', ephemeral: { volumeClaimTemplate: { spec: claimSpec } } }],
+      }),
+    ),
     namespaceWith('nightly'),
     manifest('batch/v1', 'CronJob', 'nightly/backup', {
       spec: {

@@ -21,8 +21,8 @@ export interface ObjectResults {
   readonly engines: readonly ObjectAuditResult[]
   /** Set if the results are those of the object's next Pod. */
   readonly next?: NextPod
-  /** Set if the results are those of a CronJob's next Job. */
-  readonly isNextJob?: boolean
+  /** Set if the results are those of the object's next Job or PVC. */
+  readonly childKind?: string
 }
 
 const noResult: ObjectAuditResult = { findings: [], coverage: [], evaluations: 0 }
@@ -32,7 +32,7 @@ export class ReviewCounter {
   readonly #impact = new ImpactAggregator()
   readonly #isReadiness: boolean
   readonly #levelChanges: readonly LevelChange[]
-  /** Next Jobs, and the next Pods of running workloads. They count last, for what stored objects do not show. */
+  /** Next Jobs and PVCs, and the next Pods of running workloads. They count last, for what stored objects do not show. */
   readonly #deferred: Parameters<ImpactAggregator['add']>[] = []
 
   constructor({ changes, isReadiness = false }: WriteReview) {
@@ -43,7 +43,7 @@ export class ReviewCounter {
   }
 
   add(
-    { object, info, native, engines, next, isNextJob }: ObjectResults,
+    { object, info, native, engines, next, childKind }: ObjectResults,
     owner: AuditedObject,
     cluster: ClusterState,
   ): void {
@@ -51,13 +51,14 @@ export class ReviewCounter {
       before && after ? compareResults(this.#isReadiness ? noResult : before, after) : [],
     )
     // A review already checks Pod Security on the template.
-    if (!isNextJob && (next === undefined || this.#isReadiness))
+    if (!childKind && (next === undefined || this.#isReadiness))
       items.push(...getPodSecurityImpact(next?.pod ?? object, this.#levelChanges, cluster.minor))
     const ownerInfo =
       cluster.servedApis.resources.find(
         item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
       ) ?? info
-    if (isNextJob) this.#deferred.push([object.kind, owner, ownerInfo, toNextJobItems(items)])
+    if (childKind)
+      this.#deferred.push([object.kind, owner, ownerInfo, toChildItems(items, childKind, object)])
     else if (next === undefined) this.#count(object.kind, owner, ownerInfo, items)
     else if (!hasPods(object)) this.#count(object.kind, owner, ownerInfo, toIdleItems(items))
     else if (items.length > 0)
@@ -94,11 +95,19 @@ export class ReviewCounter {
 const toIdleItems = (items: readonly ImpactItem[]): readonly ImpactItem[] =>
   items.map(item => (item.type === 'denied' ? { ...item, type: 'podsDenied' } : item))
 
-/** The predicted Job has no defaults or mutations, which could make it pass. */
-const toNextJobItems = (items: readonly ImpactItem[]): readonly ImpactItem[] =>
+/** The predicted Job or PVC has no defaults or mutations, which could make it pass. */
+const toChildItems = (
+  items: readonly ImpactItem[],
+  childKind: string,
+  { kind }: KubeObject,
+): readonly ImpactItem[] =>
   items
     .filter(({ type }) => type === 'denied' || type === 'unknown')
-    .map(item => ({ ...item, type: 'unknown', message: 'The policy may deny the next Job of a CronJob.' }))
+    .map(item => ({
+      ...item,
+      type: 'unknown',
+      message: `The policy may deny the next ${childKind} of a ${kind}.`,
+    }))
 
 /** If the stored Pods pass and the next one does not, an unknown mutation may be what makes them pass. */
 function toRunningItems(

@@ -20,7 +20,8 @@ import {
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
-import { createPodOwner, hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
+import { predictNextChildren } from '#shared/policy/audit/nextChildren.ts'
+import { hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
 import { admissionKindQuery, withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
 import { getLevelChange, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
@@ -74,8 +75,8 @@ export class AuditRun {
   #engineResources: readonly string[] = []
   /** The Pod resource, if the next Pods of workloads are checked too. */
   #futurePods: ResourceInfo | undefined
-  /** The Job resource, if the next Jobs of CronJobs are checked too. */
-  #futureJobs: ResourceInfo | undefined
+  /** The Job and PVC resources, if those that workloads create next are checked too. */
+  #futureChildren: readonly ResourceInfo[] = []
   /** The workload resources that are read only for their next Pods. */
   #templateResources: readonly ResourceInfo[] = []
   #enginePolicyNames: readonly string[] = []
@@ -116,9 +117,11 @@ export class AuditRun {
     const engineOnly = getEngineResources(cluster, rules).filter(info => !byKey.has(resourceKey(info)))
     for (const info of engineOnly) byKey.set(resourceKey(info), info)
     this.#futurePods = scenarios.length > 1 && !this.#comparer ? byKey.get('/pods') : undefined
-    this.#futureJobs = review?.isReadiness ? byKey.get('batch/jobs') : undefined
+    const childKeys = review?.isReadiness ? ['batch/jobs', '/persistentvolumeclaims'] : []
+    this.#futureChildren = childKeys.flatMap(key => byKey.get(key) ?? [])
     const workloads = podSecurityResources(cluster, review?.isReadiness).filter(
-      ({ kind }) => this.#futurePods || (this.#futureJobs && kind === 'CronJob'),
+      ({ kind }) =>
+        this.#futurePods || this.#futureChildren.some(child => child.kind !== 'Job' || kind === 'CronJob'),
     )
     this.#templateResources = workloads.filter(info => !byKey.has(resourceKey(info)))
     for (const info of this.#templateResources) byKey.set(resourceKey(info), info)
@@ -166,7 +169,7 @@ export class AuditRun {
       const pods = this.#auditNextPod(own, scenarios, cluster)
       if (!isFinal && !seenNamespaces.has(namespace)) isWaiting ||= this.#isWaiting(getDependencies())
       seenNamespaces.add(namespace)
-      return [own, ...pods, ...this.#auditNextJob(own, scenarios)]
+      return [own, ...pods, ...this.#auditNextChildren(own, scenarios)]
     })
     const isInterrupted = this.#isCanceled()
     this.#deadline.throwIfExpired()
@@ -216,13 +219,12 @@ export class AuditRun {
     return next === null ? [] : [{ ...auditChild(own, next.pod, info, scenarios), next }]
   }
 
-  #auditNextJob(own: ObjectResults, scenarios: readonly Scenario[]): readonly ObjectResults[] {
-    const info = this.#futureJobs
-    if (info === undefined || resourceKey(own.info) !== 'batch/cronjobs') return []
-    return createPodOwner(own.object).map(job => ({
-      ...auditChild(own, job, info, scenarios),
-      isNextJob: true,
-    }))
+  #auditNextChildren(own: ObjectResults, scenarios: readonly Scenario[]): readonly ObjectResults[] {
+    return this.#futureChildren.flatMap(info =>
+      predictNextChildren(own.object)
+        .filter(({ kind }) => kind === info.kind)
+        .map(child => ({ ...auditChild(own, child, info, scenarios), childKind: child.kind })),
+    )
   }
 
   /** @param info null if the results are those of the object's next Pod */
