@@ -468,3 +468,10 @@ it('copies Kyverno and Gatekeeper policies, and creates a constraint after Gatek
   await apply(target, [constraints])
   expect((await app.waitForRun(run)).counts.done).toBe(2)
 })
+
+it('warns that a new object gets the instance label of the source', async () => {
+  await apply(source, [policy('tracked', {}, { labels: { 'app.kubernetes.io/instance': 'guards' } })])
+  await expect
+    .poll(async () => getNotes(await openDraft(policyRef('tracked'))))
+    .toContainEqual(expect.stringContaining('app.kubernetes.io/instance=guards'))
+})

@@ -3,7 +3,11 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import { conversionClientPath, toPortableManifest } from '#main/features/writes/text/portable.ts'
+import {
+  conversionClientPath,
+  instanceLabelPath,
+  toPortableManifest,
+} from '#main/features/writes/text/portable.ts'
 import { findContextConfigMaps } from '#shared/admission/engines/kyverno/context.ts'
 import { mapConcurrent, once } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
@@ -79,11 +83,20 @@ export function createPromotionHandlers(deps: PromotionDependencies): HandlersOf
         title: `${objects[0].metadata.name} from ${source.label}`.slice(0, 300),
         text: objects.map(item => printYaml(toPortableManifest(item))).join('---\n'),
         choices: { name: 'overwrite', fieldValidation: 'Strict', namespace: '' } as const,
-        notes: [...new Set([...notes, ...missing.flat()])],
+        notes: [...new Set([...notes, ...missing.flat(), ...describeInstanceLabels(objects, target)])],
       }
       return deps.openDraft(draft, signal)
     },
   }
+}
+
+function describeInstanceLabels(objects: Copy['objects'], { label }: Cluster): readonly string[] {
+  return objects
+    .flatMap(object => textAt(object, ...instanceLabelPath) || [])
+    .map(
+      name =>
+        `The draft has the label app.kubernetes.io/instance=${name}, which only new objects get. If an Argo CD Application named ${name} manages ${label}, it may prune them. To prevent that, remove the label.`,
+    )
 }
 
 async function copyCrd(ref: ObjectRef, source: Cluster, target: Cluster): Promise<Copy> {

@@ -3,6 +3,9 @@ import { type FieldPath, fieldsOf, type KubeObject } from '#shared/kube/index.ts
 
 export const conversionClientPath: readonly string[] = ['spec', 'conversion', 'webhook', 'clientConfig']
 
+/** Argo CD before 3.0 tracks objects by this label. A portable manifest keeps it, because selectors use it too. */
+export const instanceLabelPath: readonly string[] = ['metadata', 'labels', 'app.kubernetes.io/instance']
+
 /** Deployment tools use these labels and annotations to find the objects that they may update or prune. */
 const trackingKeys: readonly RegExp[] = [
   /^(meta\.helm\.sh|applyset\.kubernetes\.io)\//,
@@ -47,14 +50,17 @@ export function toPortableManifest(object: KubeObject): KubeObject {
 
 /**
  * Adds what `toPortableManifest` removes from the live object, except where the manifest has its own value. The live
- * object's protections always keep their values.
+ * object's protections always keep their values, and its instance label is neither changed nor added.
  */
 export function withLocalFields(manifest: KubeObject, live: KubeObject): KubeObject {
   const serverKeys = ['uid', 'resourceVersion', 'generation', 'creationTimestamp']
   const hasWebhook = valueAt(manifest, conversionClientPath) !== undefined
+  const instance = valueAt(live, instanceLabelPath)
   const withProtections = findKeyPaths(live, protectionKeys).reduce<unknown>(
     (result, path) => withValue(result, path, valueAt(live, path)),
-    manifest,
+    instance === undefined
+      ? withoutValue(manifest, instanceLabelPath)
+      : withValue(manifest, instanceLabelPath, instance),
   )
   return [...getLocalPaths(live), ...serverKeys.map(key => ['metadata', key]), ['status']]
     .filter(path => (path[0] !== 'spec' || hasWebhook) && valueAt(live, path) !== undefined)
