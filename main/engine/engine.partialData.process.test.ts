@@ -201,14 +201,15 @@ it.each(faults)(
   180_000,
 )
 
+const delayedPaths = ['/metrics', '/apis/discovery.k8s.io', '/apis/kyverno.io']
 // Views request EndpointSlices last, so CI always delays them.
-const delayedResources =
+const delayedTargets =
   pattern === null
     ? ['endpointslices']
-    : resources.filter(target => new RegExp(pattern).test(`delay ${target}`))
+    : [...resources, ...delayedPaths].filter(target => new RegExp(pattern).test(`delay ${target}`))
 
-it.each(delayedResources)(
-  'gives the same results if %s arrive late',
+it.each(delayedTargets)(
+  'gives the same results if responses for %s arrive late',
   async target => {
     const fullResults = await getClusterBaseline()
     const onDelay = vi.fn()

@@ -12,7 +12,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 
 export interface Fault {
   readonly type: 'forbid' | 'outage' | 'corrupt' | 'delay'
-  /** A plural resource name, or an API group for an outage. */
+  /** A plural resource name, or an API group for an outage. A delay also accepts `/metrics` and `/apis/GROUP`. */
   readonly target: string
   readonly onDelay?: () => void
 }
@@ -23,18 +23,18 @@ const delayMs = 1000
 const resourcePath = /^\/(?:api|apis\/([^/]+))\/[^/?]+(?:(?:\/namespaces\/[^/?]+)?\/([^/?]+))?/
 
 export async function startProxy(socketPath: string, fault?: Fault) {
+  const delayed = fault?.type === 'delay' ? fault.target : null
   const delay = (): Promise<void> => {
     fault?.onDelay?.()
     return setTimeout(delayMs)
   }
   const server = createServer(async (incoming, response) => {
     const { url: path = '', method } = incoming
+    const [, group, resource] = resourcePath.exec(path) ?? []
+    if (delayed === (resource ?? (group ? `/apis/${group}` : path))) await delay()
     // The sample cluster has no metrics, so its problem list would always be incomplete.
     if (path === '/metrics') return void response.end('process_start_time_seconds 1\n')
-    const [, group, resource] = resourcePath.exec(path) ?? []
-    if (fault?.type === 'delay') {
-      if (fault.target === resource) await delay()
-    } else if (fault && fault.target === (fault.type === 'forbid' ? resource : group)) {
+    if (fault && delayed === null && fault.target === (fault.type === 'forbid' ? resource : group)) {
       const [code, reason] = fault.type === 'forbid' ? [403, 'Forbidden'] : [503, 'ServiceUnavailable']
       response.writeHead(code, { 'content-type': 'application/json' })
       response.end(
@@ -49,6 +49,8 @@ export async function startProxy(socketPath: string, fault?: Fault) {
       return
     }
     const headers = { ...incoming.headers, 'accept-encoding': 'identity' }
+    // Aggregated discovery has no request for a single group.
+    if (delayed?.startsWith('/apis/') && /^\/apis?(\?|$)/.test(path)) headers.accept = 'application/json'
     const outgoing = request({ socketPath, path, method, headers }, async upstream => {
       if (fault?.type === 'outage' && /^\/apis(\?|$)/.test(path)) {
         const discovery = (await json(upstream)) as {
