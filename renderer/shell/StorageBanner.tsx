@@ -5,12 +5,16 @@ import { useStorageWarnings } from '#renderer/platform/live/index.ts'
 /** Shows the warnings about stored data, one at a time. */
 export function StorageBanner(): ReactNode {
   const [dismissed, setDismissed] = useState<readonly string[]>([])
-  const warning = useStorageWarnings()?.find(message => !dismissed.includes(message))
+  const [warning, ...others] = useStorageWarnings()?.filter(message => !dismissed.includes(message)) ?? []
   if (warning === undefined) return null
   return (
     <Banner
       tone="warning"
-      actions={<Button onPress={() => setDismissed([...dismissed, warning])}>Dismiss</Button>}
+      actions={
+        <Button onPress={() => setDismissed([...dismissed, warning])}>
+          {others.length === 0 ? 'Dismiss' : `Next (${others.length} more)`}
+        </Button>
+      }
     >
       {warning}
     </Banner>

@@ -45,7 +45,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     return {
       execute: sendConcurrently,
       ...request,
-      consequences: [...(request.consequences ?? []), ...describeGaps(ctx)],
+      consequences: [...describeGaps(ctx), ...(request.consequences ?? [])],
       // `retryKeys` is empty for drains, retirements and collection deletes, which re-plan all targets.
       replan: (retryKeys, retrySignal) => {
         const retryTargets = targets.filter(ref => retryKeys.size === 0 || retryKeys.has(refKey(ref)))
@@ -75,7 +75,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
       // A grace period of -1 means the object's default.
       const preview = await previewDeletion(ctx, items, { propagation, grace: -1 })
       const warnings = await getParameterWarnings(ctx, items)
-      return { ...preview, consequences: [...warnings, ...preview.consequences, ...describeGaps(ctx)] }
+      return { ...preview, consequences: [...warnings, ...describeGaps(ctx), ...preview.consequences] }
     },
     'operations.saveBackup': async ({ context, ref, version, folder }, signal) => {
       const { ctx, target } = await loadTarget(context, ref, signal)

@@ -20,7 +20,7 @@ export function getReadOnlyWarnings(
   const unmatched = describeUnmatchedReadOnly(settings, contexts)
   if (labels.length === 0) return unmatched
   return [
-    `The same cluster is read-only as ${formatNameList(labels)}. The context ${entry.label} is not, and can change it.`,
+    `You made ${formatNameList(labels)} read-only. This change reaches the same cluster through the context ${entry.label}.`,
     ...unmatched,
   ]
 }
