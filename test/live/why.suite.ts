@@ -193,7 +193,7 @@ describe('a Helm release', () => {
     await expect.poll(fetchLatestRevision, pollOptions).toMatchObject({
       failure: null,
       upgradeBlocker: expect.stringMatching(
-        /helm --kube-context \S+ --kubeconfig \S+ rollback probe -n rel$/,
+        /helm --kube-context \S+ --kubeconfig \S+ rollback probe 1 -n rel$/,
       ),
     })
     await expectCauses(await upgrade(), 'HelmRelease', 'probe')

@@ -11,7 +11,20 @@ export const isFailedOrPending = (status: string): boolean => /^(failed|pending|
 
 export const describesFailure = (description: string): boolean => /fail/i.test(description)
 
-type Release = Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description' | 'apis'>
+interface Release extends Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description' | 'apis'> {
+  readonly lastDeployed: number | null
+}
+
+/**
+ * Prefers the status `deployed`, because a failed rollback also marks a failed revision as `superseded`.
+ * @param history newest first
+ */
+export function findLastDeployed(
+  history: readonly Pick<HelmRevision, 'revision' | 'status'>[],
+): number | null {
+  const find = (status: string): number | undefined => history.find(item => item.status === status)?.revision
+  return find('deployed') ?? find('superseded') ?? null
+}
 
 /** @param since when the revision entered its current status */
 export function detectReleaseFailure(
@@ -42,16 +55,21 @@ export function detectReleaseFailure(
 
 function formatHelmCommand(
   verb: 'uninstall' | 'rollback' | 'mapkubeapis',
-  { name, namespace }: Release,
+  { name, namespace, lastDeployed }: Release,
   target: CommandTarget | null,
 ): string | null {
-  return formatClusterCommand('helm', [verb, { positional: name }, '-n', namespace], target)
+  const revision = verb === 'rollback' ? [{ positional: String(lastDeployed) }] : []
+  return formatClusterCommand('helm', [verb, { positional: name }, ...revision, '-n', namespace], target)
 }
 
 function formatPendingFix(release: Release, target: CommandTarget | null): string {
   const needsUninstall = release.status === 'pending-install' || release.status === 'uninstalling'
+  if (!needsUninstall && release.lastDeployed === null)
+    return 'Upgrades fail while the release has this status. No deployed revision was found. If Helm is no longer running, check the history, then roll back to a revision that works or uninstall the release.'
   const command = formatHelmCommand(needsUninstall ? 'uninstall' : 'rollback', release, target)
-  const action = needsUninstall ? 'uninstall the release.' : 'roll back the release.'
+  const action = needsUninstall
+    ? 'uninstall the release.'
+    : `roll back the release to revision ${release.lastDeployed}.`
   return `Upgrades fail while the release has this status. If Helm is no longer running, ${command === null ? action : `run: ${command}`}`
 }
 

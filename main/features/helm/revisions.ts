@@ -20,7 +20,7 @@ import {
   timeAt,
 } from '#shared/kube/index.ts'
 import { readDetails } from './details.ts'
-import { detectReleaseFailure, findUpgradeBlocker, isFailedOrPending } from './failure.ts'
+import { detectReleaseFailure, findLastDeployed, findUpgradeBlocker, isFailedOrPending } from './failure.ts'
 import type { HelmViewOptions } from './storage.ts'
 
 export interface StoredRevision
@@ -97,7 +97,11 @@ export interface RevisionReader {
 
 export function createRevisionReader(options: HelmViewOptions, view: LiveView): RevisionReader {
   const loader = view.register(new Loader<HelmDetails>(options.clock, view.onChange))
-  const withDetails = ({ object, ...stored }: StoredRevision, sources: Sources): HelmRevision => {
+  const withDetails = (
+    { object, ...stored }: StoredRevision,
+    history: readonly StoredRevision[],
+    sources: Sources,
+  ): HelmRevision => {
     const version = `${object.metadata.uid} ${object.metadata.resourceVersion}`
     const result = loader.read(refKey(stored.storage), version, signal =>
       loadDetails(options, stored.storage, version, signal),
@@ -114,23 +118,20 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
     const modifiedAt = Number(textAt(object, 'metadata', 'labels', 'modifiedAt')) * 1000
     const since = (stored.status === 'uninstalling' && modifiedAt) || revision.updatedAt
     const target = options.getCommandTarget()
-    const upgradeBlocker = findUpgradeBlocker(
-      revision,
-      options.isSnapshot ? null : sources.servedApis,
-      target,
-    )
-    const failure = detectReleaseFailure(revision, since, options.getSnapshotTime() ?? sources.now, target)
+    const release = { ...revision, lastDeployed: findLastDeployed(history) }
+    const upgradeBlocker = findUpgradeBlocker(release, options.isSnapshot ? null : sources.servedApis, target)
+    const failure = detectReleaseFailure(release, since, options.getSnapshotTime() ?? sources.now, target)
     return { ...revision, upgradeBlocker, failure }
   }
   return {
     read(sources, { namespace = '', name, statusFilter = () => true }) {
       const { lists, revisions: stored } = listStoredRevisions(sources, namespace)
       const allRevisions = stored.filter(item => name === undefined || item.name === name)
-      const revisions = uniqueBy(allRevisions, item =>
-        name ? item.revision : `${item.namespace}/${item.name}`,
-      )
+      const releaseKey = (item: StoredRevision): string => `${item.namespace}/${item.name}`
+      const histories = Map.groupBy(allRevisions, releaseKey)
+      const revisions = uniqueBy(allRevisions, item => (name ? item.revision : releaseKey(item)))
         .filter(({ status }) => statusFilter(status))
-        .map(item => withDetails(item, sources))
+        .map(item => withDetails(item, histories.get(releaseKey(item)) ?? [], sources))
       return { lists, revisions }
     },
   }
