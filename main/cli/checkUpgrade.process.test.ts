@@ -33,6 +33,16 @@ async function check(objects: object[], target: object | string, flags = ['--ass
   return { code, stderr, ...JSON.parse(stdout || '{}') }
 }
 
+it.each([
+  ['needs a cluster', '1.37'],
+  ['needs --to', gadgetCrd()],
+])('says that --test-webhooks %s', async (message, target) => {
+  expect(await check([gadgetCrd()], target, ['--test-webhooks'])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(message),
+  })
+})
+
 describe('check-upgrade -f on a snapshot', () => {
   const objects = [gadgetCrd(), gadget('small', { size: 1 }), gadget('large', { size: 8 }, 'v1', 'shop')]
 

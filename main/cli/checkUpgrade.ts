@@ -9,7 +9,7 @@ import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { hasInput, type InputOptions, readInputFiles, withInputOptions } from './input.ts'
 import { startProgress } from './progress.ts'
-import { type SourceOptions, withSource } from './session.ts'
+import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { oneLine } from './terminal.ts'
 import {
   crdReportToJson,
@@ -17,10 +17,12 @@ import {
   formatKubernetesDetails,
   kubernetesReportToJson,
 } from './upgradeOutput.ts'
+import { readAfterWebhookTests, testWebhooksOption } from './webhookTests.ts'
 
 interface CheckUpgradeOptions extends SourceOptions, InputOptions {
   readonly to?: string
   readonly namespace?: string
+  readonly testWebhooks?: true
   readonly output: 'text' | 'json' | CiFormat
 }
 
@@ -40,6 +42,7 @@ export function addCheckUpgrade(program: Command): void {
     .description('check what new CRDs (-f) or a newer Kubernetes version (--to) would break')
     .option('--to <version>', 'Kubernetes version to check, such as 1.37')
     .option('-n, --namespace <namespace>', 'skip objects in other namespaces (default: all)')
+    .addOption(testWebhooksOption())
     .addOption(outputOption('text', 'json', ...ciFormats))
     .addHelpText(
       'after',
@@ -51,6 +54,7 @@ export function addCheckUpgrade(program: Command): void {
 async function checkUpgrade(options: CheckUpgradeOptions): Promise<void> {
   if (hasInput(options) === Boolean(options.to))
     throw new UsageError('Specify either new CRDs with -f or -k, or a Kubernetes version with --to.')
+  if (options.testWebhooks && !options.to) throw new UsageError('--test-webhooks needs --to.')
   const { report, lines, json, listResults } = await (options.to ? checkKubernetes : checkCrds)(options)
   const { tone, incomplete } = report
   const headline = options.namespace
@@ -93,7 +97,7 @@ async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): P
 }
 
 function checkKubernetes({ namespace = '', to = '', ...options }: CheckUpgradeOptions): Promise<Result> {
-  return withSource(options, async ({ engine, entry, api, signal }) => {
+  const check = async ({ engine, entry, api, signal }: OpenedSource): Promise<Result> => {
     const params = { context: entry.id, namespace, to }
     const report = await waitForSettled(
       notify => engine.handlers['upgrade.kubernetes'](params, notify),
@@ -107,5 +111,8 @@ function checkKubernetes({ namespace = '', to = '', ...options }: CheckUpgradeOp
       json: kubernetesReportToJson(api, report),
       listResults: locate => report.issues.map(issue => toIssueResult(api, issue, locate)),
     }
-  })
+  }
+  return withSource(options, source =>
+    options.testWebhooks ? readAfterWebhookTests(source, check) : check(source),
+  )
 }

@@ -1,7 +1,6 @@
 import type { Command } from 'commander'
-import { findMissingNamespaces, ObservedCalls } from '#main/features/admission/index.ts'
+import { findMissingNamespaces } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { systemClock } from '#shared/async/index.ts'
 import { affectsNamespace, type ClusterProblem, type ClusterProblems } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -11,6 +10,7 @@ import { objectReference } from './objectReference.ts'
 import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { indentLines, oneLine } from './terminal.ts'
+import { readAfterWebhookTests, testWebhooksOption } from './webhookTests.ts'
 
 interface ProblemsOptions extends SourceOptions {
   readonly namespace?: string
@@ -22,7 +22,7 @@ export function addProblems(program: Command): void {
   addSourceCommand(program, 'problems')
     .description('list what is broken, what it blocks, and why')
     .option('-n, --namespace <namespace>', 'only problems that affect this namespace (default: all)')
-    .option('--test-webhooks', 'send a dry run to each admission webhook, to see whether it works now')
+    .addOption(testWebhooksOption())
     .addOption(outputOption('text', 'json'))
     .action(async (options: ProblemsOptions) => {
       const code = await withSource(options, source => printProblems(source, options))
@@ -34,31 +34,12 @@ export function readProblems(source: OpenedSource): Promise<ClusterProblems> {
   return readStream(source, 'graph.problems', { isBackground: false, listAll: true })
 }
 
-async function readAfterWebhookTests(source: OpenedSource): Promise<ClusterProblems> {
-  const { engine, entry, signal } = source
-  const context = entry.id
-  if (entry.origin === 'snapshot') throw new UsageError('--test-webhooks needs a cluster, not a snapshot.')
-  const { webhooks } = await readStream(source, 'admission.webhooks', {})
-  // Keeps the test results until the problems have been read.
-  const { release } = ObservedCalls.acquire(source.api, systemClock, () => undefined)
-  try {
-    for (const { ref, webhook } of webhooks) {
-      const params = { context, ref, name: webhook.name, consented: true }
-      const { outcome, message } = await engine.handlers['admission.testWebhook'](params, signal)
-      if (outcome === 'unknown') console.error(oneLine(`warning: Could not test ${webhook.name}. ${message}`))
-    }
-    return await readProblems(source)
-  } finally {
-    release()
-  }
-}
-
 /** Returns the exit code: 1 if there are problems, 3 if the checks are incomplete, or else 0. */
 async function printProblems(
   source: OpenedSource,
   { namespace, output, testWebhooks }: ProblemsOptions,
 ): Promise<0 | 1 | 3> {
-  const result = await (testWebhooks ? readAfterWebhookTests(source) : readProblems(source))
+  const result = await (testWebhooks ? readAfterWebhookTests(source, readProblems) : readProblems(source))
   const problems = result.problems.filter(problem => !namespace || affectsNamespace(problem, namespace))
   const incomplete = [
     ...result.unreadable.map(({ kind, error }) => `${kind}: ${error.message}`),

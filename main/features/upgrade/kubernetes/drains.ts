@@ -55,7 +55,8 @@ function findGap(
 ): string | undefined {
   const error = service?.error ?? service?.slicesError
   if (error) return error.message
-  if (health?.needsTest) return `Its status is not verified: ${health.reason}.`
+  if (health?.needsTest)
+    return `Its status is not verified: ${health.reason}. Run Test in Webhooks, or add --test-webhooks to the check-upgrade command.`
   if (metricsError !== undefined && (health?.status === 'notVerified' || health?.status === 'failedEarlier'))
     return `Could not read its calls from the API server’s metrics. ${metricsError}`
   return service?.ready === 1 && matchScope.namespaces === null ? 'Could not load the namespaces.' : undefined
