@@ -12,6 +12,7 @@ import {
   createTraceService,
   findAdmissionChanges,
   previewPods,
+  readLoaded,
   type TraceService,
 } from '#main/features/admission/index.ts'
 import { createApiHandlers } from '#main/features/apis/index.ts'
@@ -119,6 +120,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...createPromotionHandlers({
         ...services,
         views,
+        readState: (context, signal, read) => readLoaded(services, { context, signal }, read),
         openDraft: writeServices.handlers['writes.openDraft'],
       }),
       ...createPlanImpactHandlers(services, writeServices.writes, upgrade),

@@ -49,6 +49,7 @@ export { findMissingNamespaces, notFoundReason } from './audit/validateRequest.t
 export { createAdmissionImpact } from './impact/index.ts'
 export { OwnerIndex } from './owners.ts'
 export { createRolloutHandlers } from './rollout/index.ts'
+export { readLoaded } from './rollout/read.ts'
 export { findAdmissionChanges } from './trace/admissionChanges.ts'
 export type { TraceBatch } from './trace/batch.ts'
 export { assertDryRunSupported } from './trace/dryRunSupport.ts'

@@ -9,6 +9,7 @@ import {
   toPortableManifest,
 } from '#main/features/writes/text/portable.ts'
 import { findContextConfigMaps } from '#shared/admission/engines/kyverno/context.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { mapConcurrent, once } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { type AppError, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
@@ -33,9 +34,20 @@ import {
   type OtherPolicy,
 } from './otherPolicies.ts'
 import { describeUnreadParts, findPolicy, getPolicyParts, type PolicyPart } from './policyObjects.ts'
+import {
+  type CopiedObject,
+  describeFailedComparison,
+  describeWeakening,
+  type StateReader,
+} from './weakening.ts'
 
 interface PromotionDependencies {
   readonly contexts: OpenContexts
+  readonly readState: <T>(
+    context: ContextId,
+    signal: AbortSignal,
+    read: (cluster: ClusterState) => T,
+  ) => Promise<T>
   readonly views: Pick<HandlersOf<'admission'>, 'admission.catalog'>
   readonly openDraft: HandlersOf<'writes'>['writes.openDraft']
   readonly getContextEntry: (context: ContextId) => ContextEntry | null
@@ -45,6 +57,7 @@ interface Cluster {
   readonly api: ApiClient
   readonly label: string
   readonly signal: AbortSignal
+  readonly readState: StateReader
   readCatalog(): Promise<PolicyCatalog>
 }
 
@@ -61,6 +74,7 @@ export function createPromotionHandlers(deps: PromotionDependencies): HandlersOf
     api: deps.contexts.get(context),
     label: deps.getContextEntry(context)?.label ?? context,
     signal,
+    readState: read => deps.readState(context, signal, read),
     readCatalog: () =>
       waitForSettled(
         notify => deps.views['admission.catalog']({ context }, notify),
@@ -119,7 +133,7 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
   const results = await mapConcurrent(
     [...parts.values()],
     concurrency,
-    async (part): Promise<IsolatedPart> => {
+    async (part): Promise<IsolatedPart & { readonly copied?: CopiedObject }> => {
       const copy = await readPart(part, source)
       if (typeof copy === 'string') return leaveOut(copy)
       const live = await tryGet(part.ref, target)
@@ -128,18 +142,26 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
           `The ${formatObjectName(part.role, part.ref)} is left out, because it could not be read in ${target.label}. ${live.message}`,
         )
       const replaced = isAppError(live) ? null : live
-      if (part.role === 'exception') return isolateException(copy, replaced, object)
-      return part.role === 'parameter'
-        ? isolateParameter(copy, replaced, await getOthers(), part.ref.resource.resource)
-        : isolateBinding(copy, replaced)
+      const isolate = async (): Promise<IsolatedPart> => {
+        if (part.role === 'exception') return isolateException(copy, replaced, object)
+        return part.role === 'parameter'
+          ? isolateParameter(copy, replaced, await getOthers(), part.ref.resource.resource)
+          : isolateBinding(copy, replaced)
+      }
+      const result = await isolate()
+      return result.object === null
+        ? result
+        : { ...result, copied: { role: part.role, before: replaced, after: result.object } }
     },
   )
+  const copiedParts = results.flatMap(({ copied }) => copied ?? [])
   const extras = (existing ? getPolicyParts(existing) : []).filter(part => !parts.has(toObjectKey(part.ref)))
   const extraNames = extras.map(part => formatObjectName(part.role, part.ref))
   const unresolved = policy.bindings.filter(({ parameter }) => parameter?.state === 'missing')
   return {
     objects: [object, ...results.flatMap(result => result.object ?? [])],
     notes: [
+      ...(await compareWithTarget(existing?.ref ?? policy.ref, object, copiedParts, target)),
       ...describeUnreadParts(catalog, policy, source.label),
       ...unresolved.map(({ name }) => `Binding ${name} already lacks a parameter in ${source.label}.`),
       ...results.flatMap(result => result.notes),
@@ -147,6 +169,17 @@ async function copyPolicy(ref: ObjectRef, source: Cluster, target: Cluster): Pro
       ...extraNames.map(name => `${target.label} also has the ${name}. This draft does not delete it.`),
     ],
   }
+}
+
+async function compareWithTarget(
+  ref: ObjectRef,
+  after: KubeObject,
+  parts: readonly CopiedObject[],
+  target: Cluster,
+): Promise<readonly string[]> {
+  const before = await tryGet(ref, target)
+  if (isAppError(before)) return before.body.kind === 'gone' ? [] : [describeFailedComparison(before.message)]
+  return describeWeakening(before, [{ role: 'policy', before, after }, ...parts], target.readState)
 }
 
 /** Reads the target's other policies that can read other objects. Returns null unless all could be read. */

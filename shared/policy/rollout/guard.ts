@@ -1,4 +1,4 @@
-/** Checks every Enforce change by reading the policy again as it would be afterward. */
+/** Checks a change by reading the policy again as it would be afterward. */
 
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
@@ -12,6 +12,33 @@ import type { Changes, PolicyCheck, RolloutChange, RolloutPolicy } from './types
 
 const maxListedBlockers = 5
 
+/** The names of a policy's checks in one namespace, after a change. */
+interface CheckComparison {
+  readonly namespace: CatalogNamespace
+  readonly denied: readonly string[]
+  readonly unenforced: readonly string[]
+  /** Denied before the change, but not after it. */
+  readonly lifted: readonly string[]
+}
+
+/** @throws AppError if the policy or the namespaces cannot be read */
+export function compareChecks(
+  policy: RolloutPolicy,
+  cluster: ClusterState,
+  changes: Changes,
+): readonly CheckComparison[] {
+  const changed = withChanges(cluster, changes)
+  const before = createRollout(policy, cluster)
+  const after = createRollout(policy, changed)
+  const changedNamespaces = new Map(listAffected(policy, changed).map(item => [item.name, item]))
+  return listAffected(policy, cluster).map(namespace => {
+    const checks = after.getChecks(changedNamespaces.get(namespace.name) ?? namespace)
+    const denied = namesOf(checks, true)
+    const lifted = namesOf(before.getChecks(namespace), true).filter(check => !denied.includes(check))
+    return { namespace, denied, unenforced: namesOf(checks, false), lifted }
+  })
+}
+
 /**
  * Returns, by namespace, why the changes must not be applied: they would allow something that is denied now, or
  * would leave a check unenforced.
@@ -23,24 +50,16 @@ export function findBlockers(
   changes: Changes,
   selected: readonly string[] | null,
 ): ReadonlyMap<string, string> {
-  const changed = withChanges(cluster, changes)
-  const before = createRollout(policy, cluster)
-  const after = createRollout(policy, changed)
-  const changedNamespaces = new Map(listAffected(policy, changed).map(item => [item.name, item]))
   const selectedNames = selected && new Set(selected)
   const blockers = new Map<string, string>()
-  for (const namespace of listAffected(policy, cluster)) {
+  for (const { namespace, lifted, unenforced } of compareChecks(policy, cluster, changes)) {
     const { name } = namespace
-    const checks = after.getChecks(changedNamespaces.get(name) ?? namespace)
-    const denied = namesOf(checks, true)
-    const lifted = namesOf(before.getChecks(namespace), true).filter(check => !denied.includes(check))
-    const unenforced = selectedNames?.has(name) === false ? [] : namesOf(checks, false)
     if (lifted.length > 0)
       blockers.set(
         name,
         `Cannot enforce in ${name}, because that would stop denying ${formatNameList(lifted)}.`,
       )
-    else if (unenforced.length > 0)
+    else if (unenforced.length > 0 && selectedNames?.has(name) !== false)
       blockers.set(
         name,
         `Cannot enforce in ${name}, because this setting would not deny ${formatNameList(unenforced)}.`,

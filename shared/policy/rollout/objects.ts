@@ -18,6 +18,7 @@ import type { CatalogNamespace } from '../catalog/types.ts'
 import type { Changes, Exemption } from './types.ts'
 
 export const nameLabel = 'kubernetes.io/metadata.name'
+export const exceptionAnnotationPrefix = 'gatehouse/exception-'
 
 /** @throws AppError unless the list is complete, because a change built from part of it could be wrong */
 export function listAll(source: EngineObjects, group: string, kind: string, namespace = ''): KubeObject[] {
@@ -76,6 +77,6 @@ export function toExceptionName(exemption: Exemption, policy = ''): string {
 
 /** Stores the reason in an annotation, one for each exception. */
 export function withReason(object: KubeObject, exemption: Exemption): KubeObject {
-  const path = ['metadata', 'annotations', `gatehouse/exception-${toExceptionName(exemption)}`]
+  const path = ['metadata', 'annotations', `${exceptionAnnotationPrefix}${toExceptionName(exemption)}`]
   return setField(object, path, exemption.reason)
 }

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { withValue } from '#shared/diff/index.ts'
 import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { setField } from '#shared/policy/rollout/objects.ts'
 import { podSecurityKind } from '#shared/policy/rollout/types.ts'
 import { startCluster } from '../../cluster/harness/index.ts'
 import { isSoak } from '../../support/soak.ts'
@@ -198,6 +199,58 @@ test('enforces a policy on the selected Namespace itself', async () => {
   await driver.change(toPolicy('namespace-label'), { type: 'denyIn', namespaces: ['limited'] })
   await driver.settle()
   expect(await driver.isDenied(namespaceWith('limited', { flawed: 'again' }), 'PATCH')).toBe(true)
+})
+
+test('warns about everything that a weaker copy allows', async () => {
+  const name = 'try-pods'
+  const labels = ['team', 'owner', 'tier']
+  const validations = labels.map(key => ({
+    expression: `"${key}" in object.metadata.labels`,
+    message: `Add ${key}.`,
+  }))
+  const match = { resourceRules: [pods] }
+  const select = (matchLabels: object): object => ({ matchResources: { namespaceSelector: { matchLabels } } })
+  const annotate = (object: KubeObject, key: string, value: string): KubeObject =>
+    setField(object, ['metadata', 'annotations', key], value)
+  const prod = [nativePolicy(name, match, validations), binding(name, name, 'Deny', select({ try: 'y' }))]
+  const matchConditions = [{ name: 'legacy', expression: 'object.metadata.name != "legacy"' }]
+  const stage = [
+    annotate(
+      nativePolicy(name, match, validations.slice(0, 2), { matchConditions }),
+      'gatehouse/exception-legacy',
+      'Ticket 42',
+    ),
+    binding(name, name, 'Warn', select({ try: 'y' })),
+    annotate(
+      binding(`${name}-enforced`, name, 'Deny', select({ try: 'y', 'kubernetes.io/metadata.name': 'web' })),
+      'gatehouse/copy-of',
+      name,
+    ),
+  ]
+  const isDeniedWithout = (path: string, missing: string): Promise<boolean> =>
+    driver.isDenied(
+      pod(path, podSpec(), {
+        labels: Object.fromEntries(labels.filter(key => key !== missing).map(key => [key, 'a'])),
+      }),
+    )
+  const probe = async (): Promise<readonly boolean[]> => {
+    await driver.settle()
+    return Promise.all([
+      isDeniedWithout('pay/app', 'team'),
+      isDeniedWithout('web/app', 'tier'),
+      isDeniedWithout('web/legacy', 'team'),
+      isDeniedWithout('web/app', 'team'),
+    ])
+  }
+  await driver.install([...['pay', 'web'].map(item => namespaceWith(item, { try: 'y' })), ...prod])
+  expect(await probe()).toEqual([true, true, true, true])
+  const warnings = await driver.copy(stage)
+  expect(await probe()).toEqual([false, false, false, true])
+  expect(warnings).toMatch(/would stop denying .* in these namespaces: pay\.$/m)
+  expect(warnings).toMatch(/enforced validations.*: “Add tier\.”$/m)
+  expect(warnings).toContain('changes spec.matchConditions of')
+  expect(warnings).toContain('adds the exception legacy')
+  expect(warnings).not.toContain('spec.matchResources')
 })
 
 test('keeps the invariants for generated policies', { timeout }, async () => {

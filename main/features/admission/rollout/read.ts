@@ -1,13 +1,18 @@
-import { LiveView, mapSources, type Sources, waitForSettled } from '#main/cluster/live/index.ts'
+import {
+  LiveView,
+  mapSources,
+  type Sources,
+  type ViewDependencies,
+  waitForSettled,
+} from '#main/cluster/live/index.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
 import { type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
-import type { AuditDependencies } from '../audit/handlers.ts'
 import { toEngineObjects } from '../engines.ts'
 
 /** Repeats `read` until everything that it asks for has loaded, and then returns its result or its error. */
 export async function readLoaded<T>(
-  deps: AuditDependencies,
+  deps: ViewDependencies,
   { context, signal }: Readonly<{ context: ContextId; signal: AbortSignal }>,
   read: (cluster: ClusterState, sources: Sources) => T,
 ): Promise<T> {
