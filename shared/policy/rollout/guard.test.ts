@@ -45,7 +45,9 @@ test('leaves out the namespace whose Pod Security would be lowered, and says so'
   const cluster = sourceOf([...objects, open])
   const { changes, warnings } = enforce(policy, cluster, null)
   expect(changes.map(({ before }) => before)).toEqual([open])
-  expect(warnings).toEqual([expect.stringMatching(/vault.*capabilities/)])
+  expect(warnings).toEqual([
+    expect.stringMatching(/vault.*replacing \w+:latest with restricted:v1.21.*capabilities.*warn-version/),
+  ])
   expect(createRollout(policy, cluster).denyIn(['vault']).map(getLevelChange)[0]?.lifted).toContain(
     'runAsUser 0',
   )

@@ -1,6 +1,7 @@
 /** Checks a change by reading the policy again as it would be afterward. */
 
 import { formatNameList } from '#shared/admission/model/format.ts'
+import { formatLevel, readPolicy } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
 import { withChanges } from '../audit/overlay.ts'
@@ -8,7 +9,13 @@ import type { ObjectChange } from '../audit/types.ts'
 import type { CatalogNamespace } from '../catalog/types.ts'
 import { listNamespaces } from './objects.ts'
 import { createRollout } from './rollout.ts'
-import type { Changes, PolicyCheck, RolloutChange, RolloutPolicy } from './types.ts'
+import {
+  type Changes,
+  type PolicyCheck,
+  podSecurityKind,
+  type RolloutChange,
+  type RolloutPolicy,
+} from './types.ts'
 
 const maxListedBlockers = 5
 
@@ -54,11 +61,7 @@ export function findBlockers(
   const blockers = new Map<string, string>()
   for (const { namespace, lifted, unenforced } of compareChecks(policy, cluster, changes)) {
     const { name } = namespace
-    if (lifted.length > 0)
-      blockers.set(
-        name,
-        `Cannot enforce in ${name}, because that would stop denying ${formatNameList(lifted)}.`,
-      )
+    if (lifted.length > 0) blockers.set(name, describeLifted(policy, namespace, lifted))
     else if (unenforced.length > 0 && selectedNames?.has(name) !== false)
       blockers.set(
         name,
@@ -66,6 +69,18 @@ export function findBlockers(
       )
   }
   return blockers
+}
+
+function describeLifted(
+  policy: RolloutPolicy,
+  { name, labels }: CatalogNamespace,
+  lifted: readonly string[],
+): string {
+  const checks = formatNameList(lifted)
+  if (policy.kind !== podSecurityKind)
+    return `Cannot enforce in ${name}, because that would stop denying ${checks}.`
+  const current = formatLevel(readPolicy(labels ?? {}).enforce)
+  return `Cannot enforce in ${name}, because replacing ${current} with ${policy.name} would stop denying ${checks}. Set the namespace’s warn-version and audit-version labels to the enforced version first.`
 }
 
 /** The owner of a namespaced policy may not be allowed to list namespaces. */
