@@ -156,7 +156,13 @@ test('does not lower Pod Security for a Pod that meets the enforced level', asyn
 test('lifts only the validation that a workload fails', async () => {
   const addException = (): Promise<string> =>
     driver.change(toPolicy('house-rules'), exempt('Deployment', 'media/thumbs'))
-  expect(await addException()).toContain('1 of 2 validations: “Add a team label.”')
+  const { handlers } = driver.scenario.harness.engine
+  const { signal } = new AbortController()
+  await handlers['settings.change']({ protectedContexts: ['misspelled'] }, signal)
+  expect(await addException()).toMatch(
+    /^The exception lifts 1 of 2 validations: “Add a team label\.”.*misspelled/s,
+  )
+  await handlers['settings.change']({ protectedContexts: [] }, signal)
   await driver.settle()
   const thumbs = readUpstreamCases('two-validations')[1] as KubeObject
   const variants = [

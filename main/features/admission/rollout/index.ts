@@ -30,7 +30,7 @@ export function createRolloutHandlers(deps: AuditDependencies, writes: Writes): 
       const snapshotWarning =
         deps.isSnapshot(request.context) &&
         'A snapshot may be incomplete or outdated. Save the change, and compare it with the cluster.'
-      return [...new Set(changes.flatMap(getOwnerWarnings)), ...warnings, snapshotWarning].flatMap(
+      return [...warnings, ...new Set(changes.flatMap(getOwnerWarnings)), snapshotWarning].flatMap(
         text => text || [],
       )
     },

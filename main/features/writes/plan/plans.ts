@@ -78,11 +78,11 @@ export class Plans {
       ...{ title, context, isReadOnly },
       steps: limitPreviewSize(steps),
       consequences: [
-        ...readOnlyWarnings.map((text): Consequence => ({ severity: 'warning', text, refs: [], total: 0 })),
         // An undo includes the review of a deletion, which has the same warnings.
         ...consequences.filter(({ text }) => !readOnlyWarnings.includes(text)),
         ...(getConsequences?.(steps) ?? []),
         ...groupEffects(steps, step => getToolWarnings(step).map(text => ({ severity: 'warning', text }))),
+        ...readOnlyWarnings.map((text): Consequence => ({ severity: 'warning', text, refs: [], total: 0 })),
         ...(isReadOnly ? [createReadOnlyNotice(this.#deps.settings.readOnlyReason)] : []),
       ],
       confirmation: this.#applyConfirmationSettings(
