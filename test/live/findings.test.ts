@@ -165,13 +165,13 @@ spec: {policyName: ${name}}
 it('reports failing webhook calls, failing expressions and mutations of atomic lists', async () => {
   const caBundle = Buffer.from(cluster.webhook.caPem).toString('base64')
   await cluster.apply(brokenAdmissionYaml(caBundle))
-  // Wait until the server has counted a failed webhook call and rejects the mutation.
+  // Wait until the server has counted several failed webhook calls and rejects the mutation.
   await expect
     .poll(async () => {
       // The request also succeeds before the API server has loaded the webhook.
       const { code } = await cluster.kubectl(['create', 'configmap', `c${Date.now()}`])
       const { stdout } = await cluster.kubectl(['get', '--raw', '/metrics'])
-      return code === 0 && stdout.includes('fail_open_count{name="dead.example.com"')
+      return code === 0 && Number(/fail_open_count\{name="dead.example.com".* (\d+)/.exec(stdout)?.[1]) > 1
     })
     .toBe(true)
   await expect
@@ -194,6 +194,18 @@ it('reports failing webhook calls, failing expressions and mutations of atomic l
   expect(evidenceFor('mutation-atomic')).toContain('spec.tolerations of pods')
   // No finding about an objectSelector that can be bypassed.
   expect(evidenceFor('object-selector-dodgeable')).toBe('')
+})
+
+it('is incomplete if the only call to a webhook failed', async () => {
+  const [dead = ''] = brokenAdmissionYaml(btoa(cluster.webhook.caPem)).split('\n---')
+  await cluster.apply(
+    dead.replaceAll('dead', 'once').replace('configmaps', 'services').replace('Ignore', 'Fail'),
+  )
+  const createService = ['create', 'service', 'clusterip', 'a', '--tcp=80', '--dry-run=server']
+  await expect.poll(async () => (await cluster.kubectl(createService)).stderr).toContain('once.example.com')
+  const { code, stderr } = await runFindings()
+  expect(stderr).toMatch(/^incomplete: .*once\.example\.com.* may still be failing/m)
+  expect(code).toBe(3)
 })
 
 function rulesYaml(resource: string): string {

@@ -203,6 +203,8 @@ it("groups cluster events and lists an object's events individually", async () =
 })
 
 function hasScheduledPods(usage: ClusterUsage): boolean {
+  // The Pods can load before the Nodes.
+  if (usage.sources.some(({ state }) => state === 'loading')) return false
   return usage.nodes.reduce((sum, node) => sum + node.podCount, 0) >= podNames.length
 }
 

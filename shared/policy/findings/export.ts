@@ -20,7 +20,12 @@ export interface FindingsGap {
  * Lists what could not be checked, so that missing findings are not mistaken for a clean result. `sampleRuns` is
  * the progress of testing expressions against existing objects.
  */
-export function getFindingsGaps({ sources, pendingCount, sampleRuns }: FindingsView): readonly FindingsGap[] {
+export function getFindingsGaps({
+  sources,
+  pendingCount,
+  sampleRuns,
+  webhookGaps = [],
+}: FindingsView): readonly FindingsGap[] {
   const sourceGaps = sources.flatMap(({ kind, state, error }): readonly FindingsGap[] => {
     if (state === 'unreadable') return [{ kind, message: error?.message ?? `Could not load ${kind}.` }]
     return state === 'loading' ? [{ kind, message: `Timed out loading ${kind}.` }] : []
@@ -31,13 +36,13 @@ export function getFindingsGaps({ sources, pendingCount, sampleRuns }: FindingsV
       ? [`Timed out testing the expressions of ${sampleRuns.total - sampleRuns.done} policies and webhooks.`]
       : []),
   ]
-  return [...sourceGaps, ...timeouts.map(message => ({ kind: '', message }))]
+  return [...sourceGaps, ...[...webhookGaps, ...timeouts].map(message => ({ kind: '', message }))]
 }
 
 /** The findings of the admission checks and of the CRD scan, for CSV and reports. */
 export function toFindingsTable(admission: FindingsView, scan: ExtraFindings): Required<TextTable> {
   const view = mergeFindings(admission, scan)
-  const { findings, omitted, sources, engineGaps = [] } = view
+  const { findings, omitted, sources, engineGaps = [], webhookGaps = [] } = view
   const rows = findings.map(({ severity, title, id, objects, evidence, fix }) => {
     const names = objects.map(({ kind, ref }) => `${kind} ${ref.namespace && `${ref.namespace}/`}${ref.name}`)
     return [severity, title, id, [...new Set(names)].join(', '), evidence.join(' '), fix.description]
@@ -46,7 +51,7 @@ export function toFindingsTable(admission: FindingsView, scan: ExtraFindings): R
     rows: [['Severity', 'Finding', 'Check', 'Objects', 'Evidence', 'Fix'], ...rows],
     notes: admission.notes,
     gaps: [
-      ...[getSourceGaps(sources), engineGaps, scan.notes].flat(),
+      ...[getSourceGaps(sources), engineGaps, webhookGaps, scan.notes].flat(),
       ...(areFindingsSettled(view) ? [] : ['Some checks did not finish.']),
       ...(omitted > 0 ? [`${omitted} more findings of equal or lower severity are omitted.`] : []),
     ],

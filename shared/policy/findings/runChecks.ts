@@ -21,7 +21,7 @@ import { checkEngines, getEngineNotes } from './checks/engines.ts'
 import { checkPolicyEntries, checkWebhookEntries, getUncheckedNotes } from './checks/entries.ts'
 import { checkExpressionsStatically, getSkippedExpressionNotes } from './checks/expressions.ts'
 import { checkMutations } from './checks/mutations.ts'
-import { checkObservedCalls } from './checks/observedCalls.ts'
+import { checkObservedCalls, getWebhookGaps } from './checks/observedCalls.ts'
 import { checkParameters } from './checks/parameters.ts'
 import { checkRules } from './checks/rules.ts'
 import { checkSampleRuns } from './checks/sampleRuns.ts'
@@ -51,7 +51,7 @@ const checks: readonly Check[] = [
 /** Beyond this limit, the least severe findings are omitted. */
 const maxFindings = 1000
 
-export interface CheckResults extends Pick<FindingsView, 'findings' | 'omitted' | 'notes'> {
+export interface CheckResults extends Pick<FindingsView, 'findings' | 'omitted' | 'notes' | 'webhookGaps'> {
   /** The notes about Kyverno and Gatekeeper objects that could not be read. */
   readonly engineGaps: readonly string[]
   readonly checkInput: CheckInput
@@ -73,11 +73,13 @@ export function* runChecksInSteps(sources: FindingSources): Steps<CheckResults> 
   const sorted = [...sortBySeverity(drafts), ...sortBySeverity(deduplicate(checkEngines(input)))]
   // Deduplicate: kinds from two API groups can produce the same note, and views use notes as keys.
   const engineNotes = [...new Set(getEngineNotes(input))]
+  const webhookGaps = getWebhookGaps(input)
   return {
     findings: yield* mapSteps(sortBySeverity(sorted.slice(0, maxFindings)), toFinding),
     omitted: Math.max(0, sorted.length - maxFindings),
     notes: [
       ...new Set([
+        ...webhookGaps,
         ...notes,
         ...getUncheckedNotes(input),
         ...getSkippedExpressionNotes(input),
@@ -85,6 +87,7 @@ export function* runChecksInSteps(sources: FindingSources): Steps<CheckResults> 
       ]),
     ],
     engineGaps: engineNotes,
+    webhookGaps,
     checkInput: fullInput,
   }
 }

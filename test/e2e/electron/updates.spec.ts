@@ -37,7 +37,7 @@ test('a build without an update feed offers CLI setup but no update check', asyn
   const desktop = await start()
   await stubMessageBoxes(desktop, 0)
   await clickMenuItem(desktop, 'setUpCli')
-  await expect.poll(async () => (await getNativeCalls(desktop)).clipboard).toContain(`ln -s '${appImage}'`)
+  await expect.poll(async () => (await getNativeCalls(desktop)).clipboard).toContain(`ln -s ${appImage} `)
   const item = desktop.evaluate(
     ({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('checkForUpdates'),
     null,

@@ -24,7 +24,7 @@ export interface CheckOptions {
 
 export type FindingsResult = Pick<
   FindingsView,
-  'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'engines' | 'pendingCount'
+  'findings' | 'omitted' | 'sources' | 'notes' | 'engineGaps' | 'webhookGaps' | 'engines' | 'pendingCount'
 > & { readonly checkInput: CheckInput }
 
 /**

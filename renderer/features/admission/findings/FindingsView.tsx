@@ -216,7 +216,7 @@ function NoFindings({ context, result, hasCrdGaps, saveMenu }: Omit<FindingsTabP
     )
   return (
     <EmptyState
-      tone={hasCrdGaps ? 'unknown' : 'good'}
+      tone={hasCrdGaps || result.webhookGaps?.length ? 'unknown' : 'good'}
       title="No findings"
       actions={<ReadSecretsButton context={context} result={result} />}
       detail={
