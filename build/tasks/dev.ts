@@ -49,7 +49,6 @@ while (!isStopping) {
   }
   if (isStopping) break
   console.error('Restarting the engine …')
-  // A page opens its context when it loads, and the new engine has none open.
   renderer.reloadPage()
 }
 await Promise.all([renderer.close(), stopWatching()])
