@@ -1,4 +1,5 @@
 import { type Sources, trackLoadingKinds } from '#main/cluster/live/index.ts'
+import { checkVersionsWithoutCrds } from '#shared/admission/inventory/notServed.ts'
 import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
 import { createEngineCluster } from '#shared/policy/catalog/engines/problems.ts'
@@ -31,6 +32,9 @@ function buildCatalog(
     ({ id, severity }) =>
       id === 'rules-version-missing' || (/^(expression|mutation)-/.test(id) && severity === 'high'),
   )
+  const areCrdsUnreadable = getFindings()?.sources.some(
+    ({ kind, state }) => kind === 'CustomResourceDefinition' && state === 'unreadable',
+  )
   const policiesWithErrors = policies.map(policy => {
     const failure = findings?.find(
       ({ objects: [target] }) => target?.kind === policy.kind && target.ref.name === policy.name,
@@ -42,7 +46,9 @@ function buildCatalog(
         : { id: 'expression-fails' as const, label: 'expression fails' }),
       detail: failure.evidence.join(' '),
     }
-    return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
+    const unchecked = areCrdsUnreadable && checkVersionsWithoutCrds(policy.resourceRules, sources.servedApis)
+    const added = problem ?? unchecked
+    return added ? { ...policy, problems: [added, ...policy.problems] } : policy
   })
   const nativeCatalog = { ...rest, policies: policiesWithErrors }
   const { state: engines, loadStates } = readEngineState(sources)

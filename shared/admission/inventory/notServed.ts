@@ -1,4 +1,4 @@
-import { createEntryFinding } from '#shared/admission/findings/entryFinding.ts'
+import { createEntryFinding, createUncheckedFinding } from '#shared/admission/findings/entryFinding.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
@@ -49,6 +49,36 @@ export function checkRulesServed(
         `The API server does not serve ${names}. Those rules never match.`,
         { title: 'Some rules list resources that are not served' },
       )
+}
+
+/**
+ * For use if CRDs cannot be read. Only its CRD shows whether a rule for an unserved version of a custom
+ * resource can still match.
+ */
+export function checkVersionsWithoutCrds(
+  rules: readonly Rule[],
+  servedApis: ServedResources,
+): EntryFinding | null {
+  const names = rules.flatMap(rule =>
+    rule.apiGroups
+      .filter(isCustomGroup)
+      .filter(group => isGroupServed(group, servedApis) || servedApis.mayLackCrds)
+      .flatMap(group =>
+        rule.resources
+          .filter(
+            resource =>
+              findUnservedVersions(rule, group, resource, 'Exact', servedApis).length ===
+              rule.apiVersions.length,
+          )
+          .map(resource => `${resource}.${group}`),
+      ),
+  )
+  if (names.length === 0) return null
+  return createUncheckedFinding(
+    'version unknown',
+    'Rules may list a version that does not exist',
+    `The rules list no served version of ${formatNameList([...new Set(names)])}, and CRDs could not be read.`,
+  )
 }
 
 function isGroupServed(group: string, servedApis: ServedResources): boolean {
