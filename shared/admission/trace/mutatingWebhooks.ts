@@ -64,8 +64,9 @@ function decideAndRecord(hook: CompiledWebhook, run: TraceRun, round: 0 | 1): Ma
 }
 
 function markUncertain(hook: CompiledWebhook, run: TraceRun): void {
-  if (run.object !== null && run.request.operation !== 'DELETE')
-    run.markUnknownMutation(`${webhookLabel(hook)} may have changed the object`)
+  if (run.object === null || run.request.operation === 'DELETE') return
+  run.unknownMutators.add(hook.webhook)
+  run.markUnknownMutation(`${webhookLabel(hook)} may have changed the object`)
 }
 
 function invoke(invocation: WebhookInvocation, run: TraceRun): void {

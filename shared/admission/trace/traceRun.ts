@@ -1,6 +1,7 @@
 import type { EngineOptions, EngineState } from '#shared/admission/engines/model.ts'
 import type { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
+import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type {
   Branch,
   ClusterState,
@@ -76,6 +77,8 @@ export class TraceRun {
   /** Set if an uncertain step may have denied the request. */
   #hasPossibleDenial = false
   #unknownMutationReason: string | null = null
+  /** The webhooks that may have changed the object. */
+  readonly unknownMutators = new Set<Webhook>()
   #maxWaitSeconds = 0
 
   constructor(request: TraceRequest, cluster: ClusterState, options: TraceRunOptions) {

@@ -11,12 +11,15 @@ import { at, fieldsOf, isSet, type KubeObject, listAt, objectOf, textAt } from '
 import type { ObjectAuditResult } from './auditor.ts'
 import { isWorkloadKind } from './owners.ts'
 import type { AuditedObject } from './types.ts'
+import { getScopeChangeTime } from './webhookScope.ts'
 
 export interface NextPod {
   /** As validating admission receives it. */
   readonly pod: KubeObject
   /** Why the real Pod may differ, or null. */
   readonly uncertainty: string | null
+  /** Only a Pod that was created after this time shows what webhooks do to the next one. */
+  readonly webhooksChangedAt?: number
 }
 
 const podCountFields = ['replicas', 'currentNumberScheduled']
@@ -60,9 +63,13 @@ export function predictNextPod(
   prepareObject(run)
   const metadata = fieldsOf(run.object?.metadata)
   const name = textAt(metadata, 'name') || `${metadata.generateName}xxxxx`
+  const changeTimes = [...run.unknownMutators].map(webhook =>
+    getScopeChangeTime(webhook, request.namespace, cluster),
+  )
   return {
     pod: { ...run.object, apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name } },
     uncertainty: run.denial === null ? run.unknownMutationReason : 'it is rejected before validation',
+    webhooksChangedAt: Math.max(0, ...changeTimes),
   }
 }
 

@@ -1,4 +1,5 @@
 /** Enforce, Add exception and Try in another cluster do only what their reviews say. The policies stay installed. */
+import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { withValue } from '#shared/diff/index.ts'
 import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
@@ -265,4 +266,38 @@ test('keeps the invariants for generated policies', { timeout }, async () => {
 
 test('keeps the invariants for generated copies', { timeout }, async () => {
   await checkCopyInvariants(driver, isSoak ? 16 : 4)
+})
+
+test('is ready only if a Pod was created after injection was turned on', async () => {
+  const { cluster } = driver.scenario
+  await driver.install([
+    namespaceWith('late', { inject: 'false' }),
+    ...warnIn('late', 'no-injection', '!("testbed-1" in object.metadata.labels)', pods),
+    ...warnIn('late', 'has-app', '"app" in object.metadata.labels', pods),
+    statefulSet('late', podSpec()),
+  ])
+  await driver.waitForPod('late', 'db-0')
+  const ready = { violations: 0, isPartial: false }
+  const read = async (name: string) => (await driver.readiness(toPolicy(name))).get('late')
+  await expect.poll(() => read('no-injection')).toMatchObject(ready)
+
+  await cluster.kubectl(['label', 'namespace', 'late', 'inject=true', '--overwrite'])
+  await expect.poll(() => read('no-injection')).toMatchObject(unknown)
+
+  // Kubernetes records times in whole seconds.
+  await setTimeout(1000)
+  await cluster.kubectl(['delete', 'pod', 'db-0', '-n', 'late', '--force'])
+  await expect.poll(() => read('no-injection')).toMatchObject(denied)
+  await cluster.kubectl(['label', 'namespace', 'late', 'team=a', '--field-manager=other'])
+  await expect.poll(() => read('has-app')).toMatchObject(ready)
+
+  const webhooks = [{ name: 'inject.example.com', objectSelector: { matchLabels: { app: 'db' } } }]
+  await cluster.kubectl([
+    'patch',
+    'mutatingwebhookconfiguration',
+    'injector',
+    '-p',
+    JSON.stringify({ webhooks }),
+  ])
+  await expect.poll(() => read('has-app')).toMatchObject(unknown)
 })

@@ -10,6 +10,7 @@ import {
 } from '#shared/policy/audit/impact.ts'
 import { hasCurrentPods, hasPods, type NextPod } from '#shared/policy/audit/nextPod.ts'
 import { getLevelChange, getPodSecurityImpact, type LevelChange } from '#shared/policy/audit/podSecurity.ts'
+import { PodTimes } from '#shared/policy/audit/podTimes.ts'
 import type { AuditedObject } from '#shared/policy/audit/types.ts'
 import type { WriteReview } from './messages.ts'
 
@@ -25,6 +26,16 @@ export interface ObjectResults {
   readonly childKind?: string
 }
 
+/** A running workload whose next Pod a webhook may change. */
+interface MutatedWorkload {
+  readonly kind: string
+  readonly name: string
+  readonly owner: AuditedObject
+  readonly ownerInfo: ResourceInfo
+  readonly uncertainty: string
+  readonly webhooksChangedAt: number
+}
+
 const noResult: ObjectAuditResult = { findings: [], coverage: [], evaluations: 0 }
 
 /** Turns the results before and after planned writes into their impact. */
@@ -34,6 +45,8 @@ export class ReviewCounter {
   readonly #levelChanges: readonly LevelChange[]
   /** Next Jobs and PVCs, and the next Pods of running workloads. They count last, for what stored objects do not show. */
   readonly #deferred: Parameters<ImpactAggregator['add']>[] = []
+  readonly #mutatedWorkloads: MutatedWorkload[] = []
+  readonly #podTimes = new PodTimes()
 
   constructor({ changes, isReadiness = false }: WriteReview) {
     this.#isReadiness = isReadiness
@@ -63,14 +76,45 @@ export class ReviewCounter {
     else if (!hasPods(object)) this.#count(object.kind, owner, ownerInfo, toIdleItems(items))
     else if (items.length > 0)
       this.#deferred.push([object.kind, owner, ownerInfo, toRunningItems(items, next, object)])
-    // Only stored Pods of the current template show what an unknown mutation adds.
-    if (this.#isReadiness && next?.uncertainty && !hasCurrentPods(object))
-      this.#count(object.kind, owner, ownerInfo, [
-        { type: 'unknown', source: 'New Pods', message: describeUncertainty(next.uncertainty) },
-      ])
+    if (!this.#isReadiness) return
+    if (object.kind === 'Pod' && next === undefined) this.#podTimes.add(owner, object)
+    if (next !== undefined) this.#checkMutations(object, next, owner, ownerInfo)
+  }
+
+  /** Only stored Pods of the current template show what an unknown mutation adds. */
+  #checkMutations(
+    workload: KubeObject,
+    { uncertainty, webhooksChangedAt }: NextPod,
+    owner: AuditedObject,
+    ownerInfo: ResourceInfo,
+  ): void {
+    if (uncertainty === null) return
+    const { kind, metadata } = workload
+    if (!hasCurrentPods(workload)) this.#count(kind, owner, ownerInfo, [toUncheckedPod(uncertainty)])
+    else if (webhooksChangedAt)
+      this.#mutatedWorkloads.push({
+        kind,
+        name: metadata.name,
+        owner,
+        ownerInfo,
+        uncertainty,
+        webhooksChangedAt,
+      })
   }
 
   end(): void {
+    for (const {
+      kind,
+      name,
+      owner,
+      ownerInfo,
+      uncertainty,
+      webhooksChangedAt,
+    } of this.#mutatedWorkloads.splice(0))
+      if (!this.#podTimes.hasPodAfter(owner, name, webhooksChangedAt))
+        this.#count(kind, owner, ownerInfo, [
+          toUncheckedPod(`${uncertainty}, and the running Pods are older than a change to a webhook’s scope`),
+        ])
     for (const [kind, owner, info, items] of this.#deferred.splice(0))
       this.#count(
         kind,
@@ -121,6 +165,12 @@ function toRunningItems(
     return [kind === 'Pod' ? item : { ...item, type: 'podsDenied' }]
   })
 }
+
+const toUncheckedPod = (reason: string): ImpactItem => ({
+  type: 'unknown',
+  source: 'New Pods',
+  message: describeUncertainty(reason),
+})
 
 const describeUncertainty = (reason: string): string =>
   `The next Pod could not be checked, because ${reason}.`
