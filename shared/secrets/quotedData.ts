@@ -22,6 +22,12 @@ export function maskQuotedSecrets(message: string): string {
   return masked.includes('/v1, Kind=Secret)') ? masked.replace(/, got .*/s, '') : masked
 }
 
+/** The start of a masked message, as far as it is certain to equal the original. */
+export function getTextBeforeMask(masked: string): string {
+  const [visible = ''] = masked.split(hiddenValueText)
+  return visible.replace(/(?<=patch: Invalid value).*/s, '')
+}
+
 /** Where controllers repeat errors: in Events, in any status, in policy reports and in Tables. */
 const messageFields = ['message', 'note', 'status', 'results', 'rows', 'cells'] as const
 

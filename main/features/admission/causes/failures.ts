@@ -4,6 +4,7 @@ import type { Sources } from '#main/cluster/live/index.ts'
 import type { Denial } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause, HelmRevision } from '#shared/ipc/index.ts'
 import { itemsOf, type ObjectListState } from '#shared/kube/index.ts'
+import { getTextBeforeMask } from '#shared/secrets/index.ts'
 import { getShortMessage, joinDetails, toLookupResult, toObjectTarget } from './lookup.ts'
 import { findTimeoutCause } from './policiesAndWebhooks.ts'
 
@@ -74,7 +75,9 @@ function findReleaseCause(
   const compactMessage = message.replace(/[\s\\]/g, '')
   const matchesFailure = ({ name, description, apis }: HelmRevision): boolean => {
     if (failure?.type !== 'helmFailed') return removedApi === '' || apis.includes(removedApi)
-    const error = description.replace(/^\w+ "[^"]*" failed: |[\s\\]/g, '').slice(0, 200)
+    const error = getTextBeforeMask(description)
+      .replace(/^\w+ "[^"]*" failed: |[\s\\]/g, '')
+      .slice(0, 200)
     return compactMessage.startsWith(`"${name}"`) || (error !== '' && compactMessage.includes(error))
   }
   const targets = revisions.filter(matchesFailure).map(
