@@ -23,8 +23,11 @@ export function findParameterQueries(
   const object = { apiVersion: '', kind: '', metadata: { name: '' }, spec: { paramKind, paramRef } }
   const parsed = readPolicy(object)
   const query = buildParamQuery(parsed, readBinding(object), reader.source.servedApis.resources)
-  if (query.type === 'kindNotServed')
-    return [{ ...parseApiVersion(query.kind.apiVersion), kind: query.kind.kind }]
+  if (query.type === 'kindNotServed') {
+    const wholeKind = { ...parseApiVersion(query.kind.apiVersion), kind: query.kind.kind }
+    // Without discovery, it is unknown whether each namespace has its own parameters.
+    return [wholeKind, { ...wholeKind, isPerNamespace: true }]
+  }
   if (query.type !== 'lookup') return []
   const {
     resource: { group, version, kind },

@@ -147,6 +147,7 @@ export function hasAllConstraints(
   { object }: EnginePolicy,
   { state, servedApis, isPartial }: EngineCluster,
 ): boolean {
+  if (servedApis.failedGroups.has('constraints.gatekeeper.sh')) return false
   const kind = textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
   const isServed = servedApis.resources.some(
     item => item.group === 'constraints.gatekeeper.sh' && item.kind === kind,
