@@ -251,3 +251,29 @@ it('reports calls that failed before the endpoints recovered as failed earlier',
   await setReady(true)
   expect(await readHealth()).toMatchObject({ status: 'failedEarlier', needsTest: true })
 })
+
+it('is incomplete after an edit to a working webhook, until a test shows its status', async () => {
+  const cluster = sharedCluster()
+  const clientConfig = cluster.webhook.clientConfig('/deny')
+  const apply = (fields: object) =>
+    cluster.apply(
+      JSON.stringify({
+        apiVersion: `${resource.group}/v1`,
+        kind: 'ValidatingWebhookConfiguration',
+        metadata: { name: 'edited' },
+        webhooks: [webhook('edited', 'CREATE', 'serviceaccounts', { objectSelector: {}, ...fields })],
+      }),
+    )
+  const getGaps = async () =>
+    (await runCli(['problems', '--kubeconfig', cluster.kubeconfig], { home: cluster.dir })).stderr
+  await apply({ clientConfig })
+  onTestFinished(async () => void (await kubectl('delete validatingwebhookconfiguration edited')))
+  await expect
+    .poll(async () => (await kubectl('create serviceaccount a -n hooks --dry-run=server')).stderr)
+    .toContain('denied the request')
+  expect(await getGaps()).not.toContain('edited.example.com')
+
+  await apply({ clientConfig: { ...clientConfig, caBundle: wrongCa } })
+  expect(await getGaps()).toMatch(/^incomplete: Webhook edited\.example\.com.*--test-webhooks/m)
+  await expect.poll(runProblemsCommand).toContain('edited.example.com')
+})

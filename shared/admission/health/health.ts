@@ -58,6 +58,7 @@ export function getWebhookHealth(
   const { counts, isCumulative } = countCalls(evidence, recentSince)
   const isUndecided = verdict.status === 'notVerified' || verdict.status === 'failedEarlier'
   const isAmbiguous = isCumulative || sameNamed.length > 0
+  const mayBeFailing = isUndecided && isAmbiguous && suggestsOutage(counts, now - evidence.changedAt)
   const events = calls === undefined ? [] : findWebhookEvents(entry, calls.events)
   return {
     id: entry.id,
@@ -65,7 +66,7 @@ export function getWebhookHealth(
     serving: servingCert,
     counts,
     isCumulative,
-    needsTest: isUndecided && isAmbiguous && suggestsOutage(counts, now - evidence.changedAt),
+    needsTest: mayBeFailing || (isUndecided && hasRecentEdit(webhook, evidence, now)),
     events: events.filter(({ at }) => verdict.status === 'failing' || at > recentSince),
   }
 }
@@ -95,6 +96,16 @@ function countCalls(
 /** Every long-running webhook has a few failed calls. They matter only if a recent change can explain them. */
 function suggestsOutage({ calls = 0, failed = 0 }: Counts, sinceChangeMs: number): boolean {
   return failed > calls * maxRoutineFailureRate || (failed > 1 && sinceChangeMs < recentChangeMs)
+}
+
+/** An edit can break a webhook that is in use. If it fails closed, the next request is then rejected. */
+function hasRecentEdit(
+  { isEdited, failurePolicy, managers }: Webhook,
+  { observations }: CallHistory,
+  now: number,
+): boolean {
+  const isRecent = managers.some(({ writtenAt }) => now - writtenAt < recentWindowMs)
+  return isEdited && isRecent && failurePolicy.value === 'Fail' && observations.length > 0
 }
 
 /** Returns why a webhook is failing, if it is. Falls back to configuration problems. */

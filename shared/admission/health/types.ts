@@ -95,7 +95,7 @@ export interface WebhookHealth extends CallVerdict {
   readonly counts: Counts
   /** True if `counts` covers the API server's whole uptime, because no interval data exists. */
   readonly isCumulative: boolean
-  /** True if failed calls suggest an outage that only a test can confirm or rule out. */
+  /** True if failed calls or a recent edit suggest an outage that only a test can confirm or rule out. */
   readonly needsTest: boolean
   /** Newest first. Unless the webhook is failing, only recent events since its last change. */
   readonly events: readonly HealthEvent[]

@@ -43,6 +43,8 @@ export interface Webhook {
   readonly apiVersion: string
   /** True if the object has no creationTimestamp, and so was never stored in a cluster. */
   readonly isManifest: boolean
+  /** True if the configuration's webhooks changed after it was created. */
+  readonly isEdited: boolean
   /** Position in the configuration's list. */
   readonly index: number
   readonly name: string
@@ -106,6 +108,7 @@ export function readWebhooks(object: KubeObject): readonly Webhook[] {
       configuration: identityOf(object).name,
       apiVersion: stringOf(object.apiVersion),
       isManifest: stringOf(fieldsOf(object.metadata).creationTimestamp) === '',
+      isEdited: Number(fieldsOf(object.metadata).generation) > 1,
       index,
       name: stringOf(fields.name),
       rules: readRules(fields.rules),

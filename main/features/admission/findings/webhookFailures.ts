@@ -86,7 +86,7 @@ function toWebhookFailure(
 
 /**
  * Finds webhooks whose status is unknown: the metrics show failed calls, but not when they failed or which of
- * several same-named webhooks failed.
+ * several same-named webhooks failed, or no call has followed an edit.
  */
 export function findUnverifiedWebhooks(
   { webhooks: { webhooks }, health }: CheckInput,
