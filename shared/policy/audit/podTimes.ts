@@ -1,11 +1,10 @@
 import { getOrCreate } from '#shared/async/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
+import { objectKey } from './owners.ts'
 import type { AuditedObject } from './types.ts'
 
 /** The API server cuts a longer `generateName`. */
 const maxPrefixLength = 58
-
-const keyOf = ({ kind, namespace, name }: AuditedObject): string => `${kind}/${namespace}/${name}`
 
 /** Remembers when the Pods of each top-level owner were created. */
 export class PodTimes {
@@ -13,13 +12,13 @@ export class PodTimes {
 
   add(owner: AuditedObject, { metadata }: KubeObject): void {
     const createdAt = Date.parse(textAt(metadata, 'creationTimestamp'))
-    getOrCreate(this.#byOwner, keyOf(owner), () => []).push({ name: metadata.name, createdAt })
+    getOrCreate(this.#byOwner, objectKey(owner), () => []).push({ name: metadata.name, createdAt })
   }
 
   /** An operator's resource can own several workloads. Each names its Pods after itself. */
   hasPodAfter(owner: AuditedObject, workloadName: string, time: number): boolean {
     const prefix = `${workloadName}-`.slice(0, maxPrefixLength)
-    const pods = this.#byOwner.get(keyOf(owner)) ?? []
+    const pods = this.#byOwner.get(objectKey(owner)) ?? []
     return pods.some(({ name, createdAt }) => createdAt > time && name.startsWith(prefix))
   }
 }

@@ -1,9 +1,29 @@
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { at, fieldsOf, isSet, itemsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import {
+  at,
+  fieldsOf,
+  getListError,
+  isSet,
+  itemsOf,
+  type KubeObject,
+  listAt,
+  textAt,
+} from '#shared/kube/index.ts'
 import { admissionKindQuery } from '#shared/policy/audit/overlay.ts'
 
 const scopeFields = ['rules', 'namespaceSelector', 'objectSelector', 'matchConditions']
+
+const mutatorKinds = [
+  'MutatingWebhookConfiguration',
+  'MutatingAdmissionPolicy',
+  'MutatingAdmissionPolicyBinding',
+]
+
+/** A kind that can change new objects, and that could not be listed. */
+export function findUnreadableMutators(cluster: ClusterState): string | undefined {
+  return mutatorKinds.find(kind => getListError(cluster.objects(admissionKindQuery(kind))) !== null)
+}
 
 /**
  * The latest time at which a mutating webhook may have begun to match requests in a namespace, in milliseconds.

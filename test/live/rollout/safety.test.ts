@@ -1,6 +1,6 @@
 /** Enforce, Add exception and Try in another cluster do only what their reviews say. The policies stay installed. */
 import { setTimeout } from 'node:timers/promises'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { withValue } from '#shared/diff/index.ts'
 import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { setField } from '#shared/policy/rollout/objects.ts'
@@ -300,4 +300,32 @@ test('is ready only if a Pod was created after injection was turned on', async (
     JSON.stringify({ webhooks }),
   ])
   await expect.poll(() => read('has-app')).toMatchObject(unknown)
+})
+
+test('is not ready for a user who cannot list mutating webhooks', async () => {
+  const { cluster } = driver.scenario
+  const verbs = ['get', 'list', 'watch']
+  const policies = ['validating', 'mutating'].flatMap(phase => [
+    `${phase}admissionpolicies`,
+    `${phase}admissionpolicybindings`,
+  ])
+  const rules = [
+    { apiGroups: ['', 'apps', 'batch', 'scheduling.k8s.io', 'node.k8s.io'], resources: ['*'], verbs },
+    { apiGroups: ['admissionregistration.k8s.io'], resources: policies, verbs },
+  ]
+  await driver.install([manifest('rbac.authorization.k8s.io/v1', 'ClusterRole', 'no-webhooks', { rules })])
+  await cluster.kubectl([
+    'create',
+    'clusterrolebinding',
+    'no-webhooks',
+    '--clusterrole=no-webhooks',
+    '--user=viewer',
+  ])
+  const harness = await startWriteHarness(cluster.userKubeconfig('viewer'))
+  const viewer = new RolloutDriver(new RolloutScenario(cluster, harness))
+  onTestFinished(async () => {
+    viewer.server.close()
+    await viewer.scenario.stop()
+  })
+  expect((await viewer.readiness(toPolicy('default-limits'))).get('limited')).toMatchObject(unknown)
 })

@@ -12,6 +12,7 @@ import { hasCurrentPods, hasPods, type NextPod } from '#shared/policy/audit/next
 import { getLevelChange, getPodSecurityImpact, type LevelChange } from '#shared/policy/audit/podSecurity.ts'
 import { PodTimes } from '#shared/policy/audit/podTimes.ts'
 import type { AuditedObject } from '#shared/policy/audit/types.ts'
+import { findUnreadableMutators } from '#shared/policy/audit/webhookScope.ts'
 import type { WriteReview } from './messages.ts'
 
 /** The results of one object in each scenario. */
@@ -26,16 +27,6 @@ export interface ObjectResults {
   readonly childKind?: string
 }
 
-/** A running workload whose next Pod a webhook may change. */
-interface MutatedWorkload {
-  readonly kind: string
-  readonly name: string
-  readonly owner: AuditedObject
-  readonly ownerInfo: ResourceInfo
-  readonly uncertainty: string
-  readonly webhooksChangedAt: number
-}
-
 const noResult: ObjectAuditResult = { findings: [], coverage: [], evaluations: 0 }
 
 /** Turns the results before and after planned writes into their impact. */
@@ -45,7 +36,8 @@ export class ReviewCounter {
   readonly #levelChanges: readonly LevelChange[]
   /** Next Jobs and PVCs, and the next Pods of running workloads. They count last, for what stored objects do not show. */
   readonly #deferred: Parameters<ImpactAggregator['add']>[] = []
-  readonly #mutatedWorkloads: MutatedWorkload[] = []
+  /** These run at the end, when all Pods have been read. */
+  readonly #podAgeChecks: (() => void)[] = []
   readonly #podTimes = new PodTimes()
 
   constructor({ changes, isReadiness = false }: WriteReview) {
@@ -78,7 +70,8 @@ export class ReviewCounter {
       this.#deferred.push([object.kind, owner, ownerInfo, toRunningItems(items, next, object)])
     if (!this.#isReadiness) return
     if (object.kind === 'Pod' && next === undefined) this.#podTimes.add(owner, object)
-    if (next !== undefined) this.#checkMutations(object, next, owner, ownerInfo)
+    if (object.kind !== 'Pod' && next !== undefined)
+      this.#checkMutations(object, next, owner, ownerInfo, cluster)
   }
 
   /** Only stored Pods of the current template show what an unknown mutation adds. */
@@ -87,34 +80,29 @@ export class ReviewCounter {
     { uncertainty, webhooksChangedAt }: NextPod,
     owner: AuditedObject,
     ownerInfo: ResourceInfo,
+    cluster: ClusterState,
   ): void {
+    const { kind } = workload
+    const { name } = workload.metadata
+    const countUnknown = (reason: string): void =>
+      this.#count(kind, owner, ownerInfo, [
+        { type: 'unknown', source: 'New Pods', message: describeUncertainty(reason) },
+      ])
+    const unreadableKind = findUnreadableMutators(cluster)
+    if (unreadableKind !== undefined) countUnknown(`${unreadableKind} objects could not be listed`)
     if (uncertainty === null) return
-    const { kind, metadata } = workload
-    if (!hasCurrentPods(workload)) this.#count(kind, owner, ownerInfo, [toUncheckedPod(uncertainty)])
+    if (!hasCurrentPods(workload)) countUnknown(uncertainty)
     else if (webhooksChangedAt)
-      this.#mutatedWorkloads.push({
-        kind,
-        name: metadata.name,
-        owner,
-        ownerInfo,
-        uncertainty,
-        webhooksChangedAt,
+      this.#podAgeChecks.push(() => {
+        if (!this.#podTimes.hasPodAfter(owner, name, webhooksChangedAt))
+          countUnknown(
+            `${uncertainty}, and the running Pods may have started before a webhook applied to them`,
+          )
       })
   }
 
   end(): void {
-    for (const {
-      kind,
-      name,
-      owner,
-      ownerInfo,
-      uncertainty,
-      webhooksChangedAt,
-    } of this.#mutatedWorkloads.splice(0))
-      if (!this.#podTimes.hasPodAfter(owner, name, webhooksChangedAt))
-        this.#count(kind, owner, ownerInfo, [
-          toUncheckedPod(`${uncertainty}, and the running Pods are older than a change to a webhook’s scope`),
-        ])
+    for (const check of this.#podAgeChecks.splice(0)) check()
     for (const [kind, owner, info, items] of this.#deferred.splice(0))
       this.#count(
         kind,
@@ -165,12 +153,6 @@ function toRunningItems(
     return [kind === 'Pod' ? item : { ...item, type: 'podsDenied' }]
   })
 }
-
-const toUncheckedPod = (reason: string): ImpactItem => ({
-  type: 'unknown',
-  source: 'New Pods',
-  message: describeUncertainty(reason),
-})
 
 const describeUncertainty = (reason: string): string =>
   `The next Pod could not be checked, because ${reason}.`
