@@ -204,7 +204,7 @@ it('is incomplete if the only call to a webhook failed', async () => {
   const createService = ['create', 'service', 'clusterip', 'a', '--tcp=80', '--dry-run=server']
   await expect.poll(async () => (await cluster.kubectl(createService)).stderr).toContain('once.example.com')
   const { code, stderr } = await runFindings()
-  expect(stderr).toMatch(/^incomplete: .*once\.example\.com.* may still be failing/m)
+  expect(stderr).toMatch(/^incomplete: .*once\.example\.com.* may be failing/m)
   expect(code).toBe(3)
 })
 

@@ -264,8 +264,8 @@ it('is incomplete after an edit to a working webhook, until a test shows its sta
         webhooks: [webhook('edited', 'CREATE', 'serviceaccounts', { objectSelector: {}, ...fields })],
       }),
     )
-  const getGaps = async () =>
-    (await runCli(['problems', '--kubeconfig', cluster.kubeconfig], { home: cluster.dir })).stderr
+  const getGaps = async (command = 'problems') =>
+    (await runCli([command, '--kubeconfig', cluster.kubeconfig], { home: cluster.dir })).stderr
   await apply({ clientConfig })
   onTestFinished(async () => void (await kubectl('delete validatingwebhookconfiguration edited')))
   await expect
@@ -275,5 +275,6 @@ it('is incomplete after an edit to a working webhook, until a test shows its sta
 
   await apply({ clientConfig: { ...clientConfig, caBundle: wrongCa } })
   expect(await getGaps()).toMatch(/^incomplete: Webhook edited\.example\.com.*--test-webhooks/m)
+  expect(await getGaps('findings')).toMatch(/^incomplete: .*edited\.example\.com/m)
   await expect.poll(runProblemsCommand).toContain('edited.example.com')
 })

@@ -19,7 +19,7 @@ export interface FindingsView {
   readonly notes: readonly string[]
   /** The notes about Kyverno and Gatekeeper objects that could not be read. */
   readonly engineGaps?: readonly string[]
-  /** The notes about webhooks that failed earlier and need a test. */
+  /** The notes about webhooks that need a test. */
   readonly webhookGaps?: readonly string[]
   /** The number of pending requests. Data that is still loading produces no findings. */
   readonly pendingCount: number

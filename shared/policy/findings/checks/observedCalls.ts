@@ -14,8 +14,8 @@ export function checkObservedCalls(input: CheckInput): readonly FindingDraft[] {
 /** Webhooks that may be failing. Without a test, neither a finding nor its absence would be true. */
 export function getWebhookGaps({ webhooks: { webhooks }, health }: CheckInput): readonly string[] {
   return webhooks.flatMap((entry, index) => {
-    const { status, needsTest, reason } = health[index] ?? {}
-    if (status !== 'failedEarlier' || !needsTest) return []
-    return `${webhookLabel(entry)} may still be failing: ${reason}. Test it in Webhooks.`
+    const { needsTest, reason } = health[index] ?? {}
+    if (!needsTest) return []
+    return `${webhookLabel(entry)} may be failing: ${reason}. Test it in Webhooks.`
   })
 }
