@@ -20,7 +20,7 @@ const layers = {
   shared: [
     'errors text',
     'async ip kube',
-    'commands quantity secrets',
+    'commands overlay quantity secrets',
     'diff kinds printing rbac',
     'cel manifest network',
     'apiserver',

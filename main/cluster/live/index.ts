@@ -16,3 +16,4 @@ export { createSources, mapSources, type SnapshotChecks, type Sources, trackLoad
 export * from './streamOperators.ts'
 export { defineSummaryStore, SummaryStore } from './summaryStore.ts'
 export { type LiveQuery, WatchSet } from './watchSet.ts'
+export { withOverlay } from './withOverlay.ts'

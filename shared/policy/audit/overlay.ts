@@ -6,7 +6,7 @@ import {
   type ObjectQuery,
   parseApiVersion,
 } from '#shared/kube/index.ts'
-import type { ObjectChange } from './types.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 
 export const admissionGroup = 'admissionregistration.k8s.io'
 

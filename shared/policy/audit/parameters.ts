@@ -7,7 +7,7 @@ import {
   parseApiVersion,
   textAt,
 } from '#shared/kube/index.ts'
-import type { ObjectChange } from './types.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 
 export const beforeAndAfter = ({ before, after }: ObjectChange): readonly KubeObject[] =>
   [before ?? [], after ?? []].flat()

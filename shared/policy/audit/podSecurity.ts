@@ -11,8 +11,8 @@ import { toCheckedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
 import { findLiftedRestrictions } from '#shared/apiserver/plugins/podSecurity/restrictions.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { isEqual, type KubeObject, newestMinor, objectOf, type ResourceInfo } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { ImpactItem } from './impact.ts'
-import type { ObjectChange } from './types.ts'
 
 export interface LevelChange {
   readonly namespace: string

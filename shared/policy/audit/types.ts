@@ -1,4 +1,5 @@
 import type { ContextId, KubeObject, ManifestRef } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 
 /** What a policy would do if an existing object were resubmitted, from most to least severe. */
 export const auditEffects = [
@@ -79,12 +80,6 @@ export interface Coverage extends Partial<Pick<EngineRuleId, 'engine' | 'binding
   readonly operation: string
   /** False if the binding only warns or audits. */
   readonly isEnforced: boolean
-}
-
-/** A planned write. `before` is null for a new object, and `after` for a deleted one. */
-export interface ObjectChange {
-  readonly before: KubeObject | null
-  readonly after: KubeObject | null
 }
 
 /** The changes that a pending write operation would make. */

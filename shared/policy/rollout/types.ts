@@ -1,7 +1,7 @@
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { AuditorOptions } from '../audit/auditor.ts'
-import type { ObjectChange } from '../audit/types.ts'
 import type { CatalogBinding, CatalogNamespace, CatalogPolicy } from '../catalog/types.ts'
 
 export const podSecurityKind = 'Pod Security level'

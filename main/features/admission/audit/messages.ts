@@ -2,9 +2,10 @@ import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
 import type { ViolationScope } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { ImpactGroup } from '#shared/policy/audit/impact.ts'
 import type { ComparisonResults } from '#shared/policy/audit/policyComparison.ts'
-import type { AuditGroup, AuditTotals, EngineAudit, ObjectChange } from '#shared/policy/audit/types.ts'
+import type { AuditGroup, AuditTotals, EngineAudit } from '#shared/policy/audit/types.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 
 export interface AuditConfig {

@@ -3,10 +3,10 @@ import { createCause } from '#main/features/writes/effects.ts'
 import { type Finding, groupFindings } from '#shared/admission/findings/types.ts'
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { at, type KubeObject, listAt, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { ImpactGroup, ImpactType } from '#shared/policy/audit/impact.ts'
 import { isWorkloadKind } from '#shared/policy/audit/owners.ts'
 import { getLevelChange } from '#shared/policy/audit/podSecurity.ts'
-import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 type Severity = ImpactEffect['severity']

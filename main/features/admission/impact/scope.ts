@@ -14,11 +14,11 @@ import {
   type ResourceInfo,
   textAt,
 } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import { getAffectedPolicyNames, isEngineObject } from '#shared/policy/audit/engines.ts'
 import { admissionKindQuery, applyChanges } from '#shared/policy/audit/overlay.ts'
 import { beforeAndAfter, hasParamKind, usesParameter } from '#shared/policy/audit/parameters.ts'
 import { describeSkippedRequests } from '#shared/policy/audit/scope.ts'
-import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import { bindingKinds, policyKinds, webhookKinds } from '../policies.ts'
 
 /** The part of the admission configuration that a set of changes affects. */

@@ -1,4 +1,5 @@
 /** Enforce and Add exception. `shared/policy/rollout` builds the change, which becomes a plan or a YAML file. */
+
 import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
 import { appFieldManager, formatObjectName } from '#main/features/writes/plan/request.ts'
 import { getManagedByWarnings } from '#main/features/writes/plan/toolWarnings.ts'
@@ -11,7 +12,7 @@ import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf, RolloutRequest } from '#shared/ipc/index.ts'
 import { managedBy } from '#shared/kinds/index.ts'
 import { identityOf, type KubeObject, parseApiVersion, withoutManagedFields } from '#shared/kube/index.ts'
-import type { ObjectChange } from '#shared/policy/audit/types.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { AuditDependencies } from '../audit/handlers.ts'
 import { buildChange, type TitledChange } from './change.ts'
 import { readLoaded } from './read.ts'

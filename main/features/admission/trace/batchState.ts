@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
 import { type KubeObject, type Resource, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
-import { getCrdResources } from './earlierObjects.ts'
+import { getCrdResources } from '#shared/overlay/index.ts'
 import { dependencyKey } from './keys.ts'
 import type { StateUpdate } from './messages.ts'
 

@@ -3,15 +3,10 @@ import {
   withControlPlaneFields,
 } from '#shared/admission/trace/controlPlaneDefaults.ts'
 import {
-  at,
-  isSet,
   type KubeObject,
-  listAt,
   type ObjectListState,
   type ObjectQuery,
   parseApiVersion,
-  type ResourceInfo,
-  textAt,
 } from '#shared/kube/index.ts'
 import { objectKey, objectQueryKey } from './keys.ts'
 
@@ -94,28 +89,4 @@ export class EarlierObjects {
     if (!isNew || clusterList.state !== 'known' || clusterList.items.length > 0) return clusterList
     return { state: 'known', staleSince: null, items: [createDefaultServiceAccount(namespace)] }
   }
-}
-
-/** The resources that the API server would serve for a CRD. Empty for any other object. */
-export function getCrdResources(object: KubeObject): readonly ResourceInfo[] {
-  if (object.apiVersion !== 'apiextensions.k8s.io/v1' || object.kind !== 'CustomResourceDefinition') return []
-  const names = at(object, 'spec', 'names')
-  const kind = textAt(names, 'kind')
-  return listAt(object, 'spec', 'versions')
-    .filter(version => at(version, 'served') === true)
-    .map((version, index) => ({
-      group: textAt(object, 'spec', 'group'),
-      version: textAt(version, 'name'),
-      resource: textAt(names, 'plural'),
-      kind,
-      singular: textAt(names, 'singular'),
-      shortNames: [],
-      categories: [],
-      namespaced: textAt(object, 'spec', 'scope') === 'Namespaced',
-      verbs: ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'],
-      preferred: index === 0,
-      subresources: ['status', 'scale']
-        .filter(name => isSet(version, 'subresources', name))
-        .map(name => ({ name, kind: name === 'scale' ? 'Scale' : kind, verbs: ['get', 'patch', 'update'] })),
-    }))
 }

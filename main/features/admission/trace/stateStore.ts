@@ -8,7 +8,8 @@ import type {
 import { AuthorizationCache } from '#shared/cel/kubernetes/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { KubeObject, ObjectListState, ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
-import { EarlierObjects, getCrdResources } from './earlierObjects.ts'
+import { getCrdResources } from '#shared/overlay/index.ts'
+import { EarlierObjects } from './earlierObjects.ts'
 import { dependencyKey, kindKey, objectQueryKey } from './keys.ts'
 import type { ObjectsState, StateUpdate, TraceJob } from './messages.ts'
 

@@ -11,7 +11,8 @@ import {
   matchesContextName,
   numberAt,
 } from '#shared/kube/index.ts'
-import type { ObjectChange, PlannedChanges } from '#shared/policy/audit/types.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
+import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
