@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path'
 const layers = {
   main: ['platform', 'cluster offline', 'features', 'engine', 'hosts', 'cli'],
   'main/platform': ['files', 'settings workers'],
-  'main/cluster': ['kubeconfig', 'session', 'api', 'watch channels', 'live'],
+  'main/cluster': ['kubeconfig', 'session', 'api', 'watch channels', 'live', 'model', 'diagnosis'],
   'main/offline': ['simulator', 'sample', 'snapshot'],
   'main/features': ['writes'],
   'main/features/resources': [],
@@ -77,6 +77,11 @@ export default {
     forbid('no-test-code', { path: source, pathNot: tests }, { path: '^(test|build)/' }),
     forbid('processes-share-only-shared', { path: source }, { path: source, pathNot: '^($1|shared)/' }),
     forbid('shared-is-pure', { path: '^shared/', pathNot: tests }, { path: '^(node:|electron$|react)' }),
+    forbid(
+      'diagnosis-rules-read-only-the-model',
+      { path: '^main/cluster/diagnosis/rules/', pathNot: tests },
+      { pathNot: '^(shared|main/cluster/(model|diagnosis/rules))/' },
+    ),
     forbid('preload-imports-only-ipc', { path: '^preload/' }, { path: '^shared/(?!ipc/)' }),
     forbid(
       'offline-is-reached-over-http',

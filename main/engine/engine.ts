@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { type Contexts, contextHandlers, resourceHandlers } from '#main/cluster/api/index.ts'
+import { createProblemHandlers } from '#main/cluster/diagnosis/index.ts'
 import { type Kubeconfig, tokenUpdatesSettled } from '#main/cluster/kubeconfig/index.ts'
 import { namespaceHandlers } from '#main/cluster/watch/index.ts'
 import { createAccessHandlers, watchAccessImpact } from '#main/features/access/index.ts'
@@ -30,7 +31,7 @@ import { createOverview } from '#main/features/overview/index.ts'
 import { createPromotionHandlers } from '#main/features/promotion/index.ts'
 import { createReportHandlers } from '#main/features/report/index.ts'
 import { createTableHandlers } from '#main/features/resources/list/handlers.ts'
-import { createGraphHandlers } from '#main/features/resources/map/index.ts'
+import { createMapHandlers } from '#main/features/resources/map/index.ts'
 import { createObjectService } from '#main/features/resources/object/handlers.ts'
 import { createSearch } from '#main/features/search/index.ts'
 import { createTerminals } from '#main/features/terminals/index.ts'
@@ -173,6 +174,7 @@ function createViewHandlers(
     getCertificates: context => diagnostics.recorder.certificatesOf(context),
   })
   const failureReports = [overview.failures, admission.watchFailures, helm.failures]
+  const diagnosisDeps = { ...deps, evidence: { reports: failureReports, trace: admission.traceStalled } }
   const usage = createUsage(deps)
   return {
     ...resourceHandlers(contexts),
@@ -184,7 +186,8 @@ function createViewHandlers(
       onInternalError: createErrorLogger(log, 'tables'),
       watchMetric: usage.watchMetric,
     }),
-    ...createGraphHandlers({ ...deps, evidence: { reports: failureReports, trace: admission.traceStalled } }),
+    ...createProblemHandlers(diagnosisDeps),
+    ...createMapHandlers(diagnosisDeps),
     ...helm.handlers,
     ...createAccessHandlers(deps, context => getDefaultNamespace(kubeconfig, context)),
     ...createNetworkHandlers(deps),

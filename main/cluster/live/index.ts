@@ -5,7 +5,7 @@
  */
 
 export { CrdSummaryWatch } from './crdSummaries.ts'
-export { KindWatch, type KindWatchOptions } from './kindWatch.ts'
+export { type KindQuery, KindWatch, type KindWatchOptions } from './kindWatch.ts'
 export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveView.ts'
 export { Loader, type LoadResult } from './loader.ts'

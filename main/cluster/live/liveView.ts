@@ -18,6 +18,13 @@ export interface LiveViewOptions {
   readonly clock: Clock
   readonly notify: () => void
   readonly debounceMs?: number
+  /**
+   * Replaces debouncing for an asynchronous computation. A change is computed at once, unless the previous
+   * computation ended less than this long ago.
+   */
+  readonly getPauseMs?: () => number
+  /** Skips comparing each value with the previous one, which serializes it. */
+  readonly emitsUnchanged?: boolean
   readonly refreshMs?: number
   /** Defers computation until `nextValue()`. Use only if all watches are opened before `start`. */
   readonly isLazy?: boolean
@@ -41,6 +48,7 @@ export class LiveView implements KindWatchOptions {
   #getValue: () => unknown = () => undefined
   #refreshTimer: Timer | null = null
   #debounceTimer: Timer | null = null
+  #finishedAt = 0
   #isDirty = false
   #isRunning = false
   #isFirstRun = true
@@ -100,11 +108,17 @@ export class LiveView implements KindWatchOptions {
   /** Schedules a recomputation. */
   readonly onChange = (): void => {
     if (this.#isClosed) return
-    const { clock, debounceMs = defaultDebounceMs, isLazy } = this.#options
+    // A pause starts when the running computation ends.
+    if (this.#isRunning && this.#options.getPauseMs) this.#isDirty = true
+    else this.#debounceTimer ??= this.#options.clock.after(this.#getDelayMs(), () => this.#flush())
+  }
+
+  #getDelayMs(): number {
+    const { clock, debounceMs = defaultDebounceMs, isLazy, getPauseMs } = this.#options
+    if (getPauseMs) return Math.max(0, this.#finishedAt + getPauseMs() - clock.elapsed())
     // The first objects arrive just after a view opens, so the first debounces are short.
     const maxMs = isLazy ? Math.max(initialDebounceMs, (clock.now() - this.#openedAt) / 4) : debounceMs
-    const delayMs = this.#isFirstRun ? initialDebounceMs : Math.min(debounceMs, maxMs)
-    this.#debounceTimer ??= clock.after(delayMs, () => this.#flush())
+    return this.#isFirstRun ? initialDebounceMs : Math.min(debounceMs, maxMs)
   }
 
   #scheduleRefresh(): void {
@@ -162,6 +176,7 @@ export class LiveView implements KindWatchOptions {
       this.#error = error
     }
     this.#isRunning = false
+    this.#finishedAt = this.#options.clock.elapsed()
     if (this.#isClosed) return this.#close()
     if (this.#isDirty) this.onChange()
     this.#isDirty = false
@@ -169,9 +184,11 @@ export class LiveView implements KindWatchOptions {
   }
 
   #storeIfChanged(value: unknown): boolean {
-    const text = JSON.stringify(value)
-    if (text === this.#lastJson) return false
-    this.#lastJson = text
+    if (!this.#options.emitsUnchanged) {
+      const text = JSON.stringify(value)
+      if (text === this.#lastJson) return false
+      this.#lastJson = text
+    }
     this.#pendingValue = value
     return true
   }

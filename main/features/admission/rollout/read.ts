@@ -1,10 +1,5 @@
-import {
-  LiveView,
-  mapSources,
-  type Sources,
-  type ViewDependencies,
-  waitForSettled,
-} from '#main/cluster/live/index.ts'
+import type { Sources, ViewDependencies } from '#main/cluster/live/index.ts'
+import { readModel } from '#main/cluster/model/index.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
 import { type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
@@ -17,23 +12,14 @@ export async function readLoaded<T>(
   read: (cluster: ClusterState, sources: Sources) => T,
 ): Promise<T> {
   const api = deps.contexts.get(context)
-  const attempt = async (liveSources: Sources): Promise<PromiseSettledResult<T> | null> => {
-    let isLoading = false
-    const sources = mapSources(liveSources, list => {
-      isLoading ||= list.state === 'loading'
-      return list
-    })
+  const {
+    value: [result],
+    status,
+  } = await readModel({ api, watches: deps.watches, clock: deps.clock, signal }, ({ sources }) => {
     const cluster = toClusterState(sources, getMinorOrNewest(api.session.state.get().serverVersion))
-    const [result] = await Promise.allSettled([Promise.resolve().then(() => read(cluster, sources))])
-    return isLoading ? null : result
-  }
-  const options = { ...deps, api, debounceMs: 20 }
-  const result = await waitForSettled(
-    notify => new LiveView({ ...options, notify }).start(attempt),
-    Boolean,
-    signal,
-  )
-  if (result === null) throw appError('unreachable', 'Loading the policy timed out. Try again.')
+    return Promise.allSettled([Promise.resolve().then(() => read(cluster, sources))])
+  })
+  if (!status.complete) throw appError('unreachable', 'Loading the policy timed out. Try again.')
   if (result.status === 'rejected') throw result.reason
   return result.value
 }

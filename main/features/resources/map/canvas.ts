@@ -1,8 +1,8 @@
+import { worstOf } from '#main/cluster/diagnosis/index.ts'
+import { isProblem } from '#main/cluster/model/index.ts'
 import type { MapEdge, MapNode, MapOptions } from '#shared/ipc/index.ts'
 import { edgeTypes, type HealthState, type Relation } from '#shared/kinds/index.ts'
 import { collapseIntoCards, type MapGraph } from './cards.ts'
-import { worstOf } from './causes.ts'
-import { isProblem } from './graphResource.ts'
 
 type NodeFields = Pick<MapNode, 'id' | 'type' | 'kind' | 'title' | 'health'> & Partial<MapNode>
 

@@ -1,8 +1,8 @@
 /** Nodes and edges to draw. Each workload is a card into which its related objects can be collapsed. */
+import { idOfObject, worstOf } from '#main/cluster/diagnosis/index.ts'
+import { isProblem } from '#main/cluster/model/index.ts'
 import type { MapEdge, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import type { HealthState } from '#shared/kinds/index.ts'
-import { idOfObject, worstOf } from './causes.ts'
-import { isProblem } from './graphResource.ts'
 
 export type MapGraph = Pick<MapGroup, 'nodes' | 'edges'>
 

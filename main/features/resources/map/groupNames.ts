@@ -1,6 +1,6 @@
+import type { GraphResource } from '#main/cluster/model/index.ts'
 import type { MapGroup } from '#shared/ipc/index.ts'
 import { type Application, applicationGroupId } from '#shared/kinds/index.ts'
-import type { GraphResource } from './graphResource.ts'
 
 export type GroupIdentity = Pick<MapGroup, 'id' | 'title' | 'application' | 'namespace'>
 

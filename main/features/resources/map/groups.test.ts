@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { ResourceGraph } from './graph.ts'
-import { toGraphResource } from './graphResource.ts'
+import { toGraphResource } from '#main/cluster/model/graphResource.ts'
+import { IndexedGraph } from '#main/cluster/model/index.ts'
 import { Grouping, getApplicationGroup } from './groups.ts'
 
 const apiGroups: Record<string, string> = {
@@ -15,13 +15,9 @@ function createResource(id: string, owner: string | null, metadata: object, spec
   const ownerReferences = owner
     ? [{ apiVersion: 'apps/v1', kind: ownerKind, name: ownerName, uid: owner }]
     : []
-  const object = { metadata: { name, namespace: 'a', ownerReferences, ...metadata }, spec }
+  const object = { metadata: { name, namespace: 'a', uid: id, ownerReferences, ...metadata }, spec }
   const info = { group: apiGroups[kind] ?? '', version: 'v1', kind }
-  return toGraphResource(
-    { findKind: () => null } as never,
-    info as never,
-    { namespace: 'a', name, uid: id, object } as never,
-  )!
+  return toGraphResource({ findKind: () => null } as never, info as never, object as never)!
 }
 
 const resources = ['web', 'db'].flatMap(name => {
@@ -44,9 +40,9 @@ const resources = ['web', 'db'].flatMap(name => {
 })
 
 it('matches freshly computed groups after each random addition or deletion', () => {
-  const graph = new ResourceGraph()
+  const graph = new IndexedGraph()
   const grouping = new Grouping(graph, getApplicationGroup, () => true)
-  graph.onChange = id => grouping.update(id)
+  graph.onChange(id => grouping.update(id))
   // A Lehmer random number generator keeps the test deterministic.
   let seed = 7
   for (let step = 0; step < 2000; step++) {

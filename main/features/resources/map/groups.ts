@@ -1,6 +1,11 @@
+import {
+  type GraphResource,
+  type Link,
+  podKind,
+  pvcKind,
+  type ResourceGraph,
+} from '#main/cluster/model/index.ts'
 import { isEqual, matchesLabels } from '#shared/kube/index.ts'
-import type { ResourceGraph } from './graph.ts'
-import { type GraphResource, type Link, podKind, pvcKind } from './graphResource.ts'
 import { createGroupIdentity, type Group, type GroupIdentity } from './groupNames.ts'
 import { mergeGroups } from './mergedGroups.ts'
 

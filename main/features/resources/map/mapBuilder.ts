@@ -2,15 +2,15 @@
  * Options for drawing objects with everything that they own or reference. Similar siblings, such as replicas,
  * are combined into one node, called a stack.
  */
-import type { MapNode, MapOptions } from '#shared/ipc/index.ts'
-import type { Cause, Failure, FailureEffect, Health, LinkedObject, Relation } from '#shared/kinds/index.ts'
-import { printLabelSelector } from '#shared/kube/index.ts'
-import { pluralize } from '#shared/text/index.ts'
-import { Canvas } from './canvas.ts'
-import { blockerId } from './cards.ts'
-import { explainMissing, idOfObject, toUnlinkedObject } from './causes.ts'
-import type { Diagnosis } from './diagnosis.ts'
 import {
+  type Diagnosis,
+  explainMissing,
+  idOfObject,
+  toUnlinkedObject,
+  workloadOf,
+} from '#main/cluster/diagnosis/index.ts'
+import {
+  type Availability,
   endpointSliceKind,
   type GraphResource,
   isUnhealthy,
@@ -18,9 +18,13 @@ import {
   podKind,
   pvcKind,
   toLinkedObject,
-} from './graphResource.ts'
-import type { Availability } from './loader.ts'
-import { workloadOf } from './podCauses.ts'
+} from '#main/cluster/model/index.ts'
+import type { MapNode, MapOptions } from '#shared/ipc/index.ts'
+import type { Cause, Failure, FailureEffect, Health, LinkedObject, Relation } from '#shared/kinds/index.ts'
+import { printLabelSelector } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { Canvas } from './canvas.ts'
+import { blockerId } from './cards.ts'
 import { getStackFields, groupIntoStacks, shouldUseCards, sortForDisplay } from './stacks.ts'
 
 export interface DrawingOptions {
@@ -158,7 +162,7 @@ export class MapBuilder {
     })
     const position = parent === undefined ? 'root' : parent === focused?.id ? 'beside subject' : 'below'
     const isProminent = (resource: GraphResource): boolean => keepVisible.has(resource)
-    const stacks = groupIntoStacks(undrawn, position, diagnosis.reader.graph, isProminent)
+    const stacks = groupIntoStacks(undrawn, position, diagnosis.model.graph, isProminent)
     for (const { key, members, isStacked } of stacks) {
       const id = `${parent ?? this.#options.id}${direction === 'to parent' ? '<' : '>'}${key}`
       const isStack = isStacked && (focused !== null || !shouldUseCards(members))
@@ -199,7 +203,7 @@ export class MapBuilder {
     if (isUnhealthy(first) && resources.every(resource => diagnosis.isSuperseded(resource)))
       this.canvas.superseded.add(id)
     const isWorkload =
-      first.podLabels !== null && first.kind !== podKind && !diagnosis.reader.graph.ownerOf(first)?.podLabels
+      first.podLabels !== null && first.kind !== podKind && !diagnosis.model.graph.ownerOf(first)?.podLabels
     if (isDrawn && focused === null && id === first.id && isWorkload && isInGroup(first))
       this.canvas.workloads.add(id)
     const shouldTraverse =
@@ -225,7 +229,7 @@ export class MapBuilder {
   #formatEndpoints(service: GraphResource): string {
     // The EndpointSlice still lists the Pods, but without a port.
     if (this.#options.diagnosis.explain(service)?.cause.code === 'targetPort') return '0 endpoints'
-    const slices = this.#options.diagnosis.reader.graph
+    const slices = this.#options.diagnosis.model.graph
       .childrenOf(service)
       .filter(({ kind }) => kind === endpointSliceKind)
     return slices.length === 0
@@ -239,16 +243,16 @@ export class MapBuilder {
 
   #visit(pending: PendingNode): void {
     const { diagnosis, focused, skipKindScan } = this.#options
-    const { reader } = diagnosis
+    const { model } = diagnosis
     const { id, resources } = pending
     const ancestorRefs = this.#drawLinks(pending)
     // Skip the children of Pods. A Pod can own only PVCs, which are already drawn as links.
     const owners = resources[0]?.kind === podKind && resources[0] !== focused ? [] : resources
     if (focused !== null)
       for (const resource of owners)
-        reader.requireChildren(resource, !skipKindScan && resource.namespace === focused.namespace)
+        model.requireChildren(resource, !skipKindScan && resource.namespace === focused.namespace)
     const children = owners.flatMap(resource => {
-      const owned = reader.graph.childrenOf(resource)
+      const owned = model.graph.childrenOf(resource)
       return resource === focused
         ? owned
         : owned.filter(({ kind }) => kind !== endpointSliceKind && kind.key !== 'apps/ControllerRevision')
@@ -259,14 +263,14 @@ export class MapBuilder {
 
   /** Returns the IDs that this node and its owners reference. */
   #drawLinks({ id, resources, ancestorRefs }: PendingNode): ReadonlySet<string> {
-    const { reader } = this.#options.diagnosis
+    const { model } = this.#options.diagnosis
     const seen = new Set(ancestorRefs)
     const targetsByRelation = new Map<Relation, Set<GraphResource>>()
     for (const resource of resources)
-      for (const link of resource.object === null ? resource.links : reader.linksOf(resource)) {
+      for (const link of resource.object === null ? resource.links : model.linksOf(resource)) {
         if (!this.#shouldDraw(resource, link) || (link.selector === null && seen.has(link.id))) continue
         seen.add(link.id)
-        const { resources: targets, availability } = reader.find(link)
+        const { resources: targets, availability } = model.find(link)
         if (targets.length === 0)
           this.canvas.connect(id, this.addPlaceholder(link, availability, resource), link.relation)
         const linked = targetsByRelation.get(link.relation) ?? new Set()

@@ -1,4 +1,5 @@
 /** Combines groups that belong to the same application, and gives each result a unique title. */
+
 import { applicationGroupId } from '#shared/kinds/index.ts'
 import { createGroupIdentity, type Group } from './groupNames.ts'
 

@@ -1,93 +1,94 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type Diagnosis, extensionGroupPattern, worstOf } from '#main/cluster/diagnosis/index.ts'
+import {
+  type ClusterModel,
+  combineLoadStatus,
+  type GraphResource,
+  internKind,
+  linkByName,
+} from '#main/cluster/model/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { MapOptions, MapScope } from '#shared/ipc/index.ts'
 import { type GroupKind, kindInfo, podSelectorKinds, type Relation, routeKinds } from '#shared/kinds/index.ts'
 import { matchesLabels } from '#shared/kube/index.ts'
-import { worstOf } from './causes.ts'
-import { Diagnosis } from './diagnosis.ts'
-import { extensionGroupPattern } from './graph.ts'
-import { type GraphResource, internKind, linkByName } from './graphResource.ts'
-import { combineLoadStatus, type GraphQuery } from './liveGraph.ts'
 import { MapBuilder } from './mapBuilder.ts'
-import type { ClusterReader } from './reader.ts'
 import { formatCycleNotice, type MapContent, maxNodes } from './scopeMap.ts'
 
 const groupId = 'object'
 const maxFlatNodes = 20_000
 
-export function createObjectMapQuery(
+export function drawObjectMap(
+  api: ApiClient,
+  diagnosis: Diagnosis,
   { ref, isFlat = false, commonKindsOnly = false }: Extract<MapScope, { type: 'object' }>,
-  getOptions: () => MapOptions,
-): GraphQuery<MapContent> {
-  return async (reader, now) => {
-    const { api } = reader
-    const info = api.find(ref.resource)
-    if (info === null && api.discovery.get().readAt === 0)
-      return { groups: [], omittedGroups: 0, objectCount: 0, notices: [], complete: false }
-    if (info === null)
-      throw appError(
-        'gone',
-        `The API server does not serve ${ref.resource.resource} in version ${ref.resource.version}.`,
-      )
-    const mapOptions = getOptions()
-    const link = linkByName(api, info, ref.namespace, ref.name)
-    const { resources, availability } = reader.find(link)
-    const focused = resources[0] ?? null
-    const diagnosis = new Diagnosis(reader, now)
-    const builder = new MapBuilder({
-      id: groupId,
-      diagnosis,
-      mapOptions,
-      maxNodes: isFlat ? maxFlatNodes : maxNodes,
-      isFlat,
-      skipKindScan: commonKindsOnly,
-      focused,
-      isInGroup: () => true,
-      keepVisible: new Set(),
-    })
-    if (focused === null) builder.addPlaceholder(link, availability, null)
-    else {
-      builder.addRoots([focused])
-      addOwners(builder, reader, focused)
-      addConsumers(builder, reader, focused)
-    }
-    const { nodes, edges } = builder.canvas.finish(mapOptions)
-    const count = nodes.reduce(
-      (sum, node) => sum + (node.type === 'object' || node.type === 'stack' ? node.count : 0),
-      builder.canvas.omittedCount,
+  mapOptions: MapOptions,
+): MapContent {
+  const { model } = diagnosis
+  const info = api.find(ref.resource)
+  if (info === null && api.discovery.get().readAt === 0)
+    return { groups: [], omittedGroups: 0, objectCount: 0, notices: [], complete: false }
+  if (info === null)
+    throw appError(
+      'gone',
+      `The API server does not serve ${ref.resource.resource} in version ${ref.resource.version}.`,
     )
-    const focusedNode = nodes.find(node => node.isFocused)
-    const state = worstOf(focusedNode?.health.state ?? null, focusedNode?.descendantHealth ?? null)
-    // The health of webhooks, CRDs and APIServices comes from the admission reports.
-    const coverage = combineLoadStatus(extensionGroupPattern.test(info.group) ? reader.evidence.reports : [])
-    return {
-      ...coverage,
-      unreadable: coverage.unreadable.filter(({ object = ref.name }) => object === ref.name),
-      groups: [
-        {
-          id: groupId,
-          title: ref.name,
-          application: null,
-          namespace: ref.namespace,
-          count,
-          state,
-          isExpanded: true,
-          nodes,
-          edges,
-          omitted: builder.canvas.omittedCount,
-        },
-      ],
-      omittedGroups: 0,
-      objectCount: count,
-      notices: focused !== null && reader.graph.rootOf(focused) === null ? [formatCycleNotice(focused)] : [],
-    }
+  const link = linkByName(api, info, ref.namespace, ref.name)
+  const { resources, availability } = model.find(link)
+  const focused = resources[0] ?? null
+  const builder = new MapBuilder({
+    id: groupId,
+    diagnosis,
+    mapOptions,
+    maxNodes: isFlat ? maxFlatNodes : maxNodes,
+    isFlat,
+    skipKindScan: commonKindsOnly,
+    focused,
+    isInGroup: () => true,
+    keepVisible: new Set(),
+  })
+  if (focused === null) builder.addPlaceholder(link, availability, null)
+  else {
+    builder.addRoots([focused])
+    addOwners(builder, model, focused)
+    addConsumers(builder, model, focused)
+  }
+  const { nodes, edges } = builder.canvas.finish(mapOptions)
+  const count = nodes.reduce(
+    (sum, node) => sum + (node.type === 'object' || node.type === 'stack' ? node.count : 0),
+    builder.canvas.omittedCount,
+  )
+  const focusedNode = nodes.find(node => node.isFocused)
+  const state = worstOf(focusedNode?.health.state ?? null, focusedNode?.descendantHealth ?? null)
+  // The health of webhooks, CRDs and APIServices comes from the admission reports.
+  const coverage = combineLoadStatus(extensionGroupPattern.test(info.group) ? diagnosis.evidence.reports : [])
+  return {
+    ...coverage,
+    unreadable: coverage.unreadable.filter(({ object = ref.name }) => object === ref.name),
+    groups: [
+      {
+        id: groupId,
+        title: ref.name,
+        application: null,
+        namespace: ref.namespace,
+        count,
+        state,
+        isExpanded: true,
+        nodes,
+        edges,
+        omitted: builder.canvas.omittedCount,
+      },
+    ],
+    omittedGroups: 0,
+    objectCount: count,
+    notices: focused !== null && model.graph.rootOf(focused) === null ? [formatCycleNotice(focused)] : [],
   }
 }
 
-function addOwners(builder: MapBuilder, reader: ClusterReader, focused: GraphResource): void {
+function addOwners(builder: MapBuilder, model: ClusterModel, focused: GraphResource): void {
   const visited = new Set([focused])
   for (const resource of visited)
     for (const link of resource.owners) {
-      const { resources, availability } = reader.find(link)
+      const { resources, availability } = model.find(link)
       if (resources.length === 0)
         builder.canvas.connect(
           builder.addPlaceholder(link, availability, resource),
@@ -100,27 +101,27 @@ function addOwners(builder: MapBuilder, reader: ClusterReader, focused: GraphRes
 }
 
 /** The constraint kind that a Gatekeeper template defines. */
-function getConstraintKinds({ api }: ClusterReader, { kind, name }: GraphResource): readonly GroupKind[] {
+function getConstraintKinds({ sources }: ClusterModel, { kind, name }: GraphResource): readonly GroupKind[] {
   if (kind.key !== 'templates.gatekeeper.sh/ConstraintTemplate') return []
-  const { resources } = api.discovery.get()
+  const { resources } = sources.servedApis
   return resources.filter(
     info => info.group === 'constraints.gatekeeper.sh' && info.kind.toLowerCase() === name,
   )
 }
 
-function addConsumers(builder: MapBuilder, reader: ClusterReader, focused: GraphResource): void {
-  const { api, graph, loader } = reader
+function addConsumers(builder: MapBuilder, model: ClusterModel, focused: GraphResource): void {
+  const { graph } = model
   const selectorKinds = focused.podLabels === null ? [] : podSelectorKinds.map(internKind)
-  const consumerKinds = [...(kindInfo(focused.kind).usedBy ?? []), ...getConstraintKinds(reader, focused)]
+  const consumerKinds = [...(kindInfo(focused.kind).usedBy ?? []), ...getConstraintKinds(model, focused)]
   for (const kind of new Set([...consumerKinds.map(internKind), ...selectorKinds])) {
     // Any namespace can grant a role to a ServiceAccount or attach a route to a Gateway.
     const isClusterWide =
       focused.kind.kind === 'Gateway' ||
       (kind.kind === 'RoleBinding' && focused.kind.key === '/ServiceAccount')
-    const ignoresNamespace = isClusterWide || api.findKind(kind.group, kind.kind)?.namespaced === false
-    loader.require(kind, ignoresNamespace ? '' : focused.namespace)
+    const ignoresNamespace = isClusterWide || model.findKind(kind.group, kind.kind)?.namespaced === false
+    model.require(kind, ignoresNamespace ? '' : focused.namespace)
   }
-  addReferrers(builder, reader, focused)
+  addReferrers(builder, model, focused)
   const selectedBy = selectorKinds
     .flatMap(kind => [...graph.ofKind(kind)])
     .filter(
@@ -130,12 +131,12 @@ function addConsumers(builder: MapBuilder, reader: ClusterReader, focused: Graph
     )
   builder.addReferrers(selectedBy, focused.id, 'selects')
   for (const service of selectedBy.filter(({ kind }) => kind.key === '/Service')) {
-    for (const kind of routeKinds) loader.require(internKind(kind), service.namespace)
-    addReferrers(builder, reader, service)
+    for (const kind of routeKinds) model.require(internKind(kind), service.namespace)
+    addReferrers(builder, model, service)
   }
 }
 
-function addReferrers(builder: MapBuilder, { graph }: ClusterReader, target: GraphResource): void {
+function addReferrers(builder: MapBuilder, { graph }: ClusterModel, target: GraphResource): void {
   const referrers = graph.referrersOf(target)
   // Replicas are represented by their workload, and old ReplicaSets are omitted.
   const isReplica = (resource: GraphResource): boolean => {

@@ -1,17 +1,24 @@
 /** The map of a namespace or cluster: a summary of each group, and a diagram of each expanded group. */
 
-import type { TimeSlicer } from '#main/cluster/watch/index.ts'
+import { type Diagnosis, type DiagnosisQuery, severityOf, worstOf } from '#main/cluster/diagnosis/index.ts'
+import {
+  type GraphResource,
+  type IndexedGraph,
+  isProblem,
+  isUnhealthy,
+  type LiveModel,
+  pvcKind,
+  type ResourceGraph,
+  type Scope,
+  secretKind,
+} from '#main/cluster/model/index.ts'
+import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { LoadStatus, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/index.ts'
 import type { Failure, HealthState } from '#shared/kinds/index.ts'
-import { severityOf, worstOf } from './causes.ts'
-import { Diagnosis } from './diagnosis.ts'
-import type { ResourceGraph } from './graph.ts'
-import { type GraphResource, isProblem, isUnhealthy, pvcKind, secretKind } from './graphResource.ts'
 import type { Group } from './groupNames.ts'
 import { Grouping, getApplicationGroup, getNamespaceGroup } from './groups.ts'
 import { MapBuilder } from './mapBuilder.ts'
-import type { ClusterReader } from './reader.ts'
-import { isOnMap, mapKinds, watchScope } from './scope.ts'
+import { isOnMap, mapKinds } from './scope.ts'
 
 export type MapContent = Omit<ResourceMap, keyof LoadStatus> & Partial<LoadStatus>
 
@@ -37,48 +44,55 @@ export function formatCycleNotice({ kind, name }: GraphResource): string {
   return `The owner references of ${kind.kind} ${name} form a cycle, so the garbage collector cannot delete these objects. Remove one of the references.`
 }
 
-export class ScopeMap {
+export class ScopeMap implements DiagnosisQuery<MapContent> {
   readonly #namespace: string
-  #groupings: Readonly<Record<MapOptions['groupBy'], Grouping>> | undefined
+  readonly #liveModel: Pick<LiveModel, 'isComplete'>
+  readonly #getOptions: () => MapOptions
+  readonly #groupings: Readonly<Record<MapOptions['groupBy'], Grouping>>
   /** Order and expansion are fixed per query, so that updates do not shift the layout. */
   #layout = { query: '', ranks: new Map<string, number>(), expanded: new Set<string>() }
 
-  constructor(namespace: string) {
+  constructor(
+    liveModel: Pick<LiveModel, 'graph' | 'isComplete'>,
+    namespace: string,
+    getOptions: () => MapOptions,
+  ) {
+    this.#liveModel = liveModel
     this.#namespace = namespace
+    this.#getOptions = getOptions
+    this.#groupings = this.#createGroupings(liveModel.graph)
   }
 
-  async compute(
-    reader: ClusterReader,
-    now: number,
-    slicer: TimeSlicer,
-    mapOptions: MapOptions,
-  ): Promise<MapContent> {
-    this.#groupings ??= this.#createGroupings(reader.graph)
+  getScope(): Scope {
+    return { kinds: mapKinds, namespace: this.#namespace }
+  }
+
+  async compute(diagnosis: Diagnosis): Promise<MapContent> {
+    const { model } = diagnosis
+    const mapOptions = this.#getOptions()
     const grouping = this.#groupings[mapOptions.groupBy]
-    watchScope(reader, mapKinds, this.#namespace)
-    const diagnosis = new Diagnosis(reader, now)
     const keepVisible = new Set<GraphResource>()
-    const problems = await findProblems(grouping, diagnosis, keepVisible, slicer)
+    const problems = await findProblems(grouping, diagnosis, keepVisible)
     const entries: GroupEntry[] = []
     for (const [group, subgroups] of selectGroups(grouping, mapOptions.group)) {
-      if (mapOptions.find !== '' && slicer.shouldYield()) await slicer.pause()
+      if (mapOptions.find !== '' && backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
       const isRelease = group.application?.source === 'Helm release'
       const releaseFailure = isRelease
         ? diagnosis.rootCauses.failureOf(`/HelmRelease|${group.namespace}/${group.application?.name}`)
         : undefined
       // Helm keeps the status of a release in Secrets.
-      const isUnknown = isRelease && reader.loader.require(secretKind, group.namespace) === 'unreadable'
+      const isUnknown = isRelease && model.require(secretKind, group.namespace) === 'unreadable'
       let problem: HealthState | null = releaseFailure?.state ?? (isUnknown ? 'unknown' : null)
       for (const subgroup of subgroups) problem = worstOf(problem, problems.get(subgroup) ?? null)
       const entry = { group, subgroups, releaseFailure, problem }
-      if (matchesFilters(entry, mapOptions, reader.graph, keepVisible)) entries.push(entry)
+      if (matchesFilters(entry, mapOptions, model.graph, keepVisible)) entries.push(entry)
     }
-    const visible = this.#arrange(entries, mapOptions, reader.isComplete)
+    const visible = this.#arrange(entries, mapOptions, this.#liveModel.isComplete)
     const groups: MapGroup[] = []
     const notices: string[] = []
     let remainingNodes = maxNodes
     for (const entry of visible) {
-      if (slicer.shouldYield()) await slicer.pause()
+      if (backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
       const { id } = entry.group
       const isExpanded =
         mapOptions.group !== '' ||
@@ -103,7 +117,7 @@ export class ScopeMap {
           })
         : null
       if (entry.releaseFailure !== undefined) diagram?.addRelease(entry.releaseFailure)
-      if (diagram !== null) notices.push(...drawMembers(diagram, entry, reader.graph, isMember))
+      if (diagram !== null) notices.push(...drawMembers(diagram, entry, model.graph, isMember))
       groups.push(toMapGroup(entry, diagram, mapOptions, Math.max(remainingNodes, minNodesPerGroup)))
       remainingNodes -= groups.at(-1)?.nodes.length ?? 0
     }
@@ -115,14 +129,14 @@ export class ScopeMap {
     }
   }
 
-  #createGroupings(graph: ResourceGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
+  #createGroupings(graph: IndexedGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
     const isMember = (resource: GraphResource): boolean => isOnMap(resource, this.#namespace)
     const application = new Grouping(graph, getApplicationGroup, isMember)
     const namespace = new Grouping(graph, getNamespaceGroup, isMember)
-    graph.onChange = id => {
+    graph.onChange(id => {
       application.update(id)
       namespace.update(id)
-    }
+    })
     return { application, namespace }
   }
 
@@ -172,12 +186,11 @@ async function findProblems(
   grouping: Grouping,
   diagnosis: Diagnosis,
   keepVisible: Set<GraphResource>,
-  slicer: TimeSlicer,
 ): Promise<ReadonlyMap<Group, HealthState | null>> {
-  const { graph } = diagnosis.reader
+  const { graph } = diagnosis.model
   const problems = new Map<Group, HealthState | null>()
-  for (const resource of new Set([...graph.needsDiagnosis, ...diagnosis.rootCauses.failingResources])) {
-    if (slicer.shouldYield()) await slicer.pause()
+  for (const resource of new Set([...diagnosis.candidates, ...diagnosis.rootCauses.failingResources])) {
+    if (backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
     const group = grouping.groupOf(resource)
     if (group === undefined || diagnosis.isSuperseded(resource)) continue
     const state = worstOf(

@@ -1,9 +1,14 @@
 /** Where siblings are drawn: at the top level, next to the focused object (the subject), or below a node. */
+import {
+  type GraphResource,
+  type Kind,
+  podKind,
+  pvcKind,
+  type ResourceGraph,
+} from '#main/cluster/model/index.ts'
 import type { MapNode } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import type { ResourceGraph } from './graph.ts'
-import { type GraphResource, type Kind, podKind, pvcKind } from './graphResource.ts'
 
 export type Position = 'root' | 'beside subject' | 'below'
 

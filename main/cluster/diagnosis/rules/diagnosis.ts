@@ -1,9 +1,22 @@
+import {
+  byId,
+  type ClusterModel,
+  endpointSliceKind,
+  type GraphResource,
+  isRoute,
+  isUnhealthy,
+  type Link,
+  podKind,
+  pvcKind,
+  toLinkedObject,
+} from '#main/cluster/model/index.ts'
 import { type Cause, healthLabel, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
   createExplanation,
   type Explanation,
+  type ExternalEvidence,
   explainMissing,
   minuteMs,
   type RuleContext,
@@ -11,21 +24,9 @@ import {
 } from './causes.ts'
 import { explainCreateFailure } from './creationCauses.ts'
 import { explainStuckDeletion } from './deletionCauses.ts'
-import { getRequiredLinks } from './graph.ts'
-import {
-  byId,
-  endpointSliceKind,
-  type GraphResource,
-  isUnhealthy,
-  type Link,
-  podKind,
-  pvcKind,
-  toLinkedObject,
-} from './graphResource.ts'
-import { isRoute } from './networkSpec.ts'
 import { explainPod } from './podCauses.ts'
 import { explainBackendPort, explainTargetPort, hasOnlyNamedTargets } from './portCauses.ts'
-import type { ClusterReader } from './reader.ts'
+import { getRequiredLinks, mayHaveProblem } from './requiredLinks.ts'
 import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
 
@@ -35,21 +36,30 @@ const maxChildren = 50
 /** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
 const syncErrorPattern = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/
 
+export interface DiagnosisInputs extends Pick<RuleContext, 'model' | 'evidence' | 'now'> {
+  /** Saves a pass over the whole graph. */
+  readonly candidates?: ReadonlySet<GraphResource>
+}
+
 /** Finds root causes at one point in time. Results are cached, so use a new instance after every change. */
 export class Diagnosis implements RuleContext {
-  readonly reader: ClusterReader
+  readonly model: ClusterModel
+  readonly evidence: ExternalEvidence
   readonly now: number
+  readonly candidates: ReadonlySet<GraphResource>
+  /** Objects that were found healthy, with the IDs of the objects that this result depends on. */
+  readonly healthy = new Map<GraphResource, readonly string[]>()
   readonly rootCauses: RootCauses
   readonly #explanations = new Map<GraphResource, Explanation | null>()
   readonly #routeCauses: RouteCauses
-  readonly #isComplete: boolean
 
-  constructor(reader: ClusterReader, now: number) {
-    this.reader = reader
+  constructor({ model, evidence, now, candidates }: DiagnosisInputs) {
+    this.model = model
+    this.evidence = evidence
     this.now = now
-    this.#routeCauses = new RouteCauses(reader)
-    this.#isComplete = reader.isComplete
-    const failures = reader.evidence.reports.flatMap(report => report.failures)
+    this.candidates = candidates ?? new Set([...model.graph.all()].filter(mayHaveProblem))
+    this.#routeCauses = new RouteCauses(model)
+    const failures = evidence.reports.flatMap(report => report.failures)
     this.rootCauses = new RootCauses(failures, this)
   }
 
@@ -60,7 +70,7 @@ export class Diagnosis implements RuleContext {
 
   /** Returns the cause of the object's own symptoms. Null if it is healthy or still within a grace period. */
   readonly explain = (resource: GraphResource): Explanation | null => {
-    if (!this.reader.graph.needsDiagnosis.has(resource)) return null // Known to have no problem.
+    if (!this.candidates.has(resource)) return null // Known to have no problem.
     const cached = this.#explanations.get(resource)
     if (cached !== undefined) return cached
     // Cache null first, so that an ownership cycle cannot recurse forever.
@@ -72,7 +82,7 @@ export class Diagnosis implements RuleContext {
 
   /** Whether a failure is outdated: a finished Pod that was replaced, or a Job whose next run succeeded. */
   isSuperseded(resource: GraphResource): boolean {
-    const { graph } = this.reader
+    const { graph } = this.model
     const isFailedJob = resource.kind.key === 'batch/Job' && resource.health.state === 'degraded'
     const owner = resource.symptom?.isFinished || isFailedJob ? graph.ownerOf(resource) : undefined
     if (owner === undefined) return false
@@ -81,7 +91,7 @@ export class Diagnosis implements RuleContext {
         owner.podLabels !== null &&
         (!isUnhealthy(owner) || (owner.kind.key === 'batch/Job' && this.isSuperseded(owner)))
       )
-    if (!this.reader.isInScope(owner)) this.reader.requireChildren(owner)
+    if (!this.model.isInScope(owner)) this.model.requireChildren(owner)
     return (
       owner.kind.key === 'batch/CronJob' &&
       graph.childrenOf(owner).some(job => job.created > resource.created && job.health.state === 'healthy')
@@ -96,8 +106,8 @@ export class Diagnosis implements RuleContext {
     // An unhealthy EndpointSlice is diagnosed through its Pods.
     if (kind === endpointSliceKind) return null
     if (kind === pvcKind && resource.health.state === 'progressing') return this.#explainUnboundPvc(resource)
-    if (!this.reader.isInScope(resource)) this.reader.requireChildren(resource)
-    const children = this.reader.graph.childrenOf(resource)
+    if (!this.model.isInScope(resource)) this.model.requireChildren(resource)
+    const children = this.model.graph.childrenOf(resource)
     const { reason, message = '', since = 0 } = resource.health
     const isSyncError =
       syncErrorPattern.test(reason) && resource.links.some(({ relation }) => relation === 'manages')
@@ -114,14 +124,14 @@ export class Diagnosis implements RuleContext {
   }
 
   #explainUnboundPvc(pvc: GraphResource): Explanation | null {
-    const { reader } = this
+    const { model } = this
     const link = pvc.links.find(({ relation }) => relation === 'uses class')
-    if (link !== undefined && reader.isMissing(link)) return explainMissing(pvc, link, pvc.created)
+    if (link !== undefined && model.isMissing(link)) return explainMissing(pvc, link, pvc.created)
     const title = `PVC ${pvc.name} is not bound`
-    const warning = reader.findWarning(pvc, 'ProvisioningFailed')
+    const warning = model.findWarning(pvc, 'ProvisioningFailed')
     if (warning !== null)
       return createExplanation('volume', pvc, { title, detail: warning.message, since: pvc.created })
-    const storageClass = link && reader.find(link).resources[0]
+    const storageClass = link && model.find(link).resources[0]
     const bindsImmediately =
       link === undefined ||
       (storageClass !== undefined &&
@@ -138,7 +148,7 @@ export class Diagnosis implements RuleContext {
       return (child && this.explain(child)) ?? explainCreateFailure(resource, resource.symptom, this)
     }
     if (!podCreatorKinds.has(resource.kind.key)) return null
-    const warning = this.reader.findWarning(resource, 'FailedCreate')
+    const warning = this.model.findWarning(resource, 'FailedCreate')
     // A newer Pod shows that creation works again.
     if (warning === null || children.some(({ kind, created }) => kind === podKind && created > warning.since))
       return null
@@ -159,23 +169,22 @@ export class Diagnosis implements RuleContext {
   }
 
   #findTargets(resource: GraphResource, link: Link): readonly GraphResource[] {
-    return !this.reader.isInScope(resource) || this.reader.loader.isLoaded(link.kind, link.namespace)
-      ? this.reader.find(link).resources
+    return !this.model.isInScope(resource) || this.model.isLoaded(link.kind, link.namespace)
+      ? this.model.find(link).resources
       : []
   }
 
   #explainBrokenLink(resource: GraphResource): Explanation | null {
     const links = getRequiredLinks(resource)
-    const brokenLink = links.find(link => this.reader.isMissing(link))
+    const brokenLink = links.find(link => this.model.isMissing(link))
     if (brokenLink !== undefined) return explainMissing(resource, brokenLink)
     if (isRoute(resource.kind))
-      return explainBackendPort(resource, this.reader) ?? this.#routeCauses.explain(resource)
-    if (links[0] && hasOnlyNamedTargets(resource)) return explainTargetPort(resource, links[0], this.reader)
-    // Mark the object as checked, so that later updates do not resolve its references again.
-    const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
+      return explainBackendPort(resource, this.model) ?? this.#routeCauses.explain(resource)
+    if (links[0] && hasOnlyNamedTargets(resource)) return explainTargetPort(resource, links[0], this.model)
+    const targetIds = links.map(link => this.model.targetInScope(link)?.id ?? '')
     const hasAllTargets = !targetIds.includes('')
-    if (this.reader.isInScope(resource) && !isUnhealthy(resource) && hasAllTargets && this.#isComplete)
-      this.reader.graph.markHealthy(resource, targetIds)
+    if (this.model.isInScope(resource) && !isUnhealthy(resource) && hasAllTargets)
+      this.healthy.set(resource, targetIds)
     return null
   }
 
@@ -191,7 +200,7 @@ export class Diagnosis implements RuleContext {
       return isStarting ? null : createExplanation(code, resource, { title, detail: message, since })
     }
     const warning =
-      kind.key === '/Service' ? this.reader.findWarning(resource, 'SyncLoadBalancerFailed') : null
+      kind.key === '/Service' ? this.model.findWarning(resource, 'SyncLoadBalancerFailed') : null
     if (warning !== null)
       return createExplanation('status', resource, { title, detail: warning.message, since })
     // Report objects that have no status, so that the cluster does not appear healthy.

@@ -1,25 +1,21 @@
+import type { KindQuery } from '#main/cluster/live/index.ts'
 import { KindWatch, type KindWatchOptions, type SummaryStore } from '#main/cluster/live/index.ts'
 import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LoadStatus, OverviewSource } from '#shared/ipc/index.ts'
-import type { ResourceGraph } from './graph.ts'
-import { eventKind, type GraphResource, getStoreFactory, type Kind } from './graphResource.ts'
-
-/** Only `known` proves that an object which is not in the graph does not exist. */
-export type Availability = 'known' | 'loading' | 'unreadable' | 'notServed'
-
-/** Selectors that narrow a watch on the API server. */
-export interface WatchFilter {
-  readonly labelSelector?: string
-  readonly fieldSelector?: string
-}
+import { eventKind, type GraphResource, type Kind } from './graphResource.ts'
+import type { IndexedGraph } from './indexedGraph.ts'
+import { getStoreFactory } from './stores.ts'
+import type { Availability, WatchFilter } from './types.ts'
 
 type ResourceStore = SummaryStore<GraphResource>
 
 interface Watch {
   readonly kind: Kind
-  readonly watcher: KindWatch<GraphResource>
+  readonly query: KindQuery<GraphResource>
+  /** Null until the computation that required the watch has ended. */
+  watcher: KindWatch<GraphResource> | null
   /** The state when the graph was last brought up to date. Null before that. */
   status: OverviewSource | null
   isUsed: boolean
@@ -41,10 +37,10 @@ const watchLimitError: AppErrorBody = {
   message: `Some related objects were not loaded, because one view uses at most ${maxWatches} watches.`,
 }
 
-/** Fills a graph from watches. Call `require` during a computation and `releaseUnused` after it. */
+/** Fills a graph from watches. Call `require` during a computation and `syncWatches` after it. */
 export class GraphLoader {
   readonly #options: KindWatchOptions
-  readonly #graph: ResourceGraph
+  readonly #graph: IndexedGraph
   /** Watches keyed by kind, then namespace, then filter. */
   readonly #watchIndex = new Map<string, Map<string, Map<string, Watch>>>()
   readonly #watches = new Map<Watch, Unsubscribe>()
@@ -52,12 +48,12 @@ export class GraphLoader {
   readonly #pending = new Map<ResourceStore, { readonly kind: Kind; readonly keys: Set<string> }>()
   readonly #kindsOverLimit = new Set<string>()
 
-  constructor(options: KindWatchOptions, graph: ResourceGraph) {
+  constructor(options: KindWatchOptions, graph: IndexedGraph) {
     this.#options = options
     this.#graph = graph
   }
 
-  /** Watches the objects, unless a wider watch already includes them. An empty namespace means all. */
+  /** Asks for a watch of the objects, unless a wider watch already includes them. An empty namespace means all. */
   require(kind: Kind, namespace: string, filter?: () => WatchFilter): Availability {
     const watch =
       this.#findUnfiltered(kind, namespace) ?? this.#ensureWatch(kind, namespace, filter?.() ?? {})
@@ -66,7 +62,7 @@ export class GraphLoader {
     return availabilityOf(watch, namespace)
   }
 
-  /** Whether all objects of a kind and namespace are loaded. Starts no watch. */
+  /** Whether all objects of a kind and namespace are loaded. Requires nothing. */
   isLoaded(kind: Kind, namespace: string): boolean {
     const watch = this.#findUnfiltered(kind, namespace)
     return watch !== undefined && availabilityOf(watch, namespace) === 'known'
@@ -95,21 +91,23 @@ export class GraphLoader {
         this.#pending.delete(store)
       }
     for (const watch of this.#watches.keys())
-      watch.status = watch.watcher.isFallbackLoading ? null : watch.watcher.getStatus()
+      watch.status =
+        watch.watcher === null || watch.watcher.isFallbackLoading ? null : watch.watcher.getStatus()
   }
 
   get isComplete(): boolean {
     return [...this.#watches.keys()].every(watch => !watch.isUsed || availabilityOf(watch, '') !== 'loading')
   }
 
-  /** Closes the watches that the last computation did not require, and returns the others' errors. */
-  releaseUnused(): Omit<LoadStatus, 'complete'> {
+  /** Opens the watches that the last computation required and closes the others. Returns their errors. */
+  syncWatches(): Omit<LoadStatus, 'complete'> {
     const unreadable = new Map([...this.#kindsOverLimit].map(kind => [kind, watchLimitError]))
     let staleSince: number | null = null
     for (const [watch, close] of this.#watches) {
       const { isUsed, status, kind } = watch
       watch.isUsed = false
       if (!isUsed) close()
+      else if (watch.watcher === null) this.#open(watch)
       else if (status?.state === 'stale') staleSince = Math.max(staleSince ?? 0, status.since)
       else if (status?.error) unreadable.set(kind.kind, status.error)
     }
@@ -122,6 +120,11 @@ export class GraphLoader {
     for (const { unsubscribe } of this.#subscriptions.values()) unsubscribe()
     this.#subscriptions.clear()
     this.#pending.clear()
+  }
+
+  #open(watch: Watch): void {
+    watch.watcher = new KindWatch(this.#options, watch.query)
+    this.#options.onChange()
   }
 
   #findUnfiltered(kind: Kind, namespace: string): Watch | undefined {
@@ -141,28 +144,27 @@ export class GraphLoader {
       this.#kindsOverLimit.add(kind.kind)
       return null
     }
-    const watcher = new KindWatch(this.#options, {
+    const query = {
       ...kind,
       ...(kind === eventKind ? { fieldSelector: 'type=Warning' } : filter),
       ...(namespace === '' ? {} : { namespace }),
       storeFactory: getStoreFactory(kind),
-    })
-    const watch: Watch = { kind, watcher, status: null, isUsed: true }
+    }
+    const watch: Watch = { kind, query, watcher: null, status: null, isUsed: true }
     this.#watchIndex.set(kind.key, namespaces.set(namespace, filters.set(key, watch)))
     this.#watches.set(watch, () => {
-      watcher.close()
+      watch.watcher?.close()
       this.#watches.delete(watch)
       if (filters.delete(key) && filters.size === 0) namespaces.delete(namespace)
     })
-    this.#options.onChange()
     return watch
   }
 
   /** Subscribes to new stores, and queues the objects of added and removed stores. */
   #syncStores(): void {
     const activeStores = new Map(
-      [...this.#watches.keys()].flatMap(({ kind, watcher }) =>
-        watcher.stores.map(store => [store, kind] as const),
+      [...this.#watches.keys()].flatMap(
+        ({ kind, watcher }) => watcher?.stores.map(store => [store, kind] as const) ?? [],
       ),
     )
     for (const [store, { kind, unsubscribe }] of this.#subscriptions) {

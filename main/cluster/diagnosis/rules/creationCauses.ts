@@ -1,13 +1,18 @@
 /** Explains why the API server rejects a workload's Pods. */
 
+import {
+  type GraphResource,
+  linkByName,
+  refOf,
+  type Symptom,
+  toLinkedObject,
+} from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import { type GroupKind, kinds } from '#shared/kinds/index.ts'
 import { admissionGroup, explainBlockedRequest, findObject, stripErrorPrefix } from './blockedRequests.ts'
 import { createExplanation, type Explanation, explainMissing, type RuleContext } from './causes.ts'
-import { type GraphResource, linkByName, refOf, toLinkedObject } from './graphResource.ts'
 import { workloadOf } from './podCauses.ts'
-import type { Symptom } from './symptoms.ts'
 
 /** Admission error patterns that capture the name of a missing object. */
 const notFoundPatterns: readonly (readonly [RegExp, GroupKind])[] = [
@@ -28,7 +33,7 @@ export function explainCreateFailure(
   for (const [pattern, kind] of notFoundPatterns) {
     const name = pattern.exec(message)?.[1]
     if (name !== undefined)
-      return explainMissing(owner, linkByName(context.reader.api, kind, owner.namespace, name), since)
+      return explainMissing(owner, linkByName(context.model, kind, owner.namespace, name), since)
   }
   const workload = workloadOf(owner, context)
   const title = `${workload.kind.kind} ${workload.name} cannot create Pods`
@@ -47,7 +52,7 @@ function explainByTrace(
   const isTimeout = findDenials(message).some(({ attribution }) => attribution.failure?.type === 'timeout')
   if (!isTimeout && !message.includes(' is invalid: ')) return null
   const cacheKey = `${owner.id}|${owner.uid}|${since}`
-  const trace = context.reader.evidence.trace(cacheKey, { type: 'pod', ref: refOf(owner) })
+  const trace = context.evidence.trace(cacheKey, { type: 'pod', ref: refOf(owner) })
   // If the Pod is invalid without any webhook, only a policy or the template can be the cause.
   const candidates = (trace?.matches ?? []).filter(({ kind, webhook }) => {
     if (isTimeout) return webhook !== ''

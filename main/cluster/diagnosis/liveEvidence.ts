@@ -1,6 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { StreamFactory } from '#main/cluster/live/index.ts'
 import type { FailureReport, StalledRequest, StalledTrace, StreamSource } from '#shared/ipc/index.ts'
+import type { ExternalEvidence } from './rules/causes.ts'
 
 /**
  * Diagnosis inputs from other features: failure reports (admission, Helm, control plane) and simulated
@@ -20,13 +21,13 @@ const loadingReport: FailureReport = { failures: [], complete: false, unreadable
 /** Limits concurrent traces, because each one opens watches on admission objects. */
 const maxTraces = 20
 
-/** Holds the latest failure reports and traces. Call `releaseUnused` after each diagnosis. */
-export class LiveEvidence {
+/** Holds the latest failure reports and traces. Call `syncTraces` after each diagnosis. */
+export class LiveEvidence implements ExternalEvidence {
   readonly #openTrace: (request: StalledRequest) => StreamSource<never, StalledTrace>
   readonly #reportOpeners: (() => StreamSource<never, FailureReport>)[]
   readonly #reports: Subscription<FailureReport>[] = []
   readonly #traces = new Map<string, Subscription<StalledTrace>>()
-  readonly #usedKeys = new Set<string>()
+  readonly #requests = new Map<string, StalledRequest>()
 
   constructor(sources: EvidenceSources, api: ApiClient, onChange: () => void) {
     this.#openTrace = request => sources.trace(api, request, onChange)
@@ -52,17 +53,18 @@ export class LiveEvidence {
 
   /** Returns the trace for `key`, or undefined while it loads or if `maxTraces` is reached. */
   trace(key: string, request: StalledRequest): StalledTrace | undefined {
-    if (this.#usedKeys.size >= maxTraces && !this.#usedKeys.has(key)) return undefined
-    this.#usedKeys.add(key)
-    if (!this.#traces.has(key)) this.#traces.set(key, { stream: this.#openTrace(request) })
+    if (this.#requests.size >= maxTraces && !this.#requests.has(key)) return undefined
+    if (!this.#requests.has(key)) this.#requests.set(key, request)
     return this.#traces.get(key)?.value
   }
 
-  /** Closes traces not requested since the last call. Returns whether everything has loaded. */
-  releaseUnused(): boolean {
+  /** Opens the requested traces and closes the others. Returns whether everything has loaded. */
+  syncTraces(): boolean {
     for (const [key, { stream }] of this.#traces)
-      if (!this.#usedKeys.has(key) && this.#traces.delete(key)) stream.close()
-    this.#usedKeys.clear()
+      if (!this.#requests.has(key) && this.#traces.delete(key)) stream.close()
+    for (const [key, request] of this.#requests)
+      if (!this.#traces.has(key)) this.#traces.set(key, { stream: this.#openTrace(request) })
+    this.#requests.clear()
     return (
       this.reports.every(({ complete }) => complete) && [...this.#traces.values()].every(({ value }) => value)
     )

@@ -1,14 +1,10 @@
-import { type ApiClient, listObjects } from '#main/cluster/api/index.ts'
-import type { TimeSlicer } from '#main/cluster/watch/index.ts'
-import { isAppError } from '#shared/errors/index.ts'
-import type { ClusterProblem, ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
+import { type GraphResource, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
+import type { Steps } from '#shared/async/index.ts'
+import type { ClusterProblem, ClusterProblems } from '#shared/ipc/index.ts'
 import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
 import { idOfObject, severityOf } from './causes.ts'
-import { Diagnosis } from './diagnosis.ts'
-import { podKind, toLinkedObject } from './graphResource.ts'
-import { combineLoadStatus, type GraphQuery } from './liveGraph.ts'
+import type { Diagnosis } from './diagnosis.ts'
 import { effectOrder, type Outage } from './rootCauses.ts'
-import { problemKinds, watchScope } from './scope.ts'
 
 interface CauseGroup extends Outage {
   cause: Cause
@@ -19,54 +15,30 @@ interface CauseGroup extends Outage {
   podCount: number
 }
 
-interface ProblemOptions {
-  readonly isBackground: boolean
-  readonly listAll?: boolean | undefined
-}
-
 const maxProblems = 100
 const maxAffected = 8
 const maxEvidence = 10
-/** Above this Pod count, workloads are checked only while a view shows the result. */
-const maxBackgroundPods = 5000
-const pausedNotice: LoadStatus['unreadable'] = [
-  {
-    kind: 'Workloads',
-    error: {
-      kind: 'invalid',
-      reason: 'LimitExceeded',
-      message: 'Open Overview to check the workloads of this large cluster.',
-    },
-  },
-]
 
-/** Groups the failures of a cluster by root cause, and ranks them by effect. */
-export function createProblemsQuery({ isBackground, listAll }: ProblemOptions): GraphQuery<ClusterProblems> {
-  let podCount: Promise<number> | undefined
-  return async (reader, now, slicer) => {
-    podCount ??= isBackground ? countPods(reader.api) : Promise.resolve(0)
-    const isPaused = (await podCount) > maxBackgroundPods
-    if (!isPaused) watchScope(reader, problemKinds, '')
-    const groups = await groupByCause(new Diagnosis(reader, now), isPaused, slicer)
-    const { reports } = reader.evidence
-    return {
-      ...combineLoadStatus([...reports, { unreadable: isPaused ? pausedNotice : [] }]),
-      problems: groups
-        .slice(0, listAll ? undefined : maxProblems)
-        .map(group => toProblem(group, listAll ? undefined : maxAffected)),
-      total: groups.length,
-      riskCount: reports.reduce((sum, { riskCount = 0 }) => sum + riskCount, 0),
-      isPaused,
-    }
+/** Groups the reported failures and the problems of these objects by root cause, and ranks them by effect. */
+export function* listProblems(
+  diagnosis: Diagnosis,
+  resources: Iterable<GraphResource>,
+  listAll: boolean,
+): Steps<Pick<ClusterProblems, 'problems' | 'total'>> {
+  const groups = yield* groupByCause(diagnosis, resources)
+  return {
+    problems: groups
+      .slice(0, listAll ? undefined : maxProblems)
+      .map(group => toProblem(group, listAll ? undefined : maxAffected)),
+    total: groups.length,
   }
 }
 
-async function groupByCause(
+function* groupByCause(
   diagnosis: Diagnosis,
-  isPaused: boolean,
-  slicer: TimeSlicer,
-): Promise<readonly CauseGroup[]> {
-  const { graph } = diagnosis.reader
+  resources: Iterable<GraphResource>,
+): Steps<readonly CauseGroup[]> {
+  const { graph } = diagnosis.model
   const groups = new Map<string, CauseGroup>()
   for (const [id, outage] of diagnosis.rootCauses.outages) {
     const affected = outage.failures.flatMap(({ responsibleObject, affected = [] }) => [
@@ -75,8 +47,8 @@ async function groupByCause(
     ])
     groups.set(id, createGroup(outage, affected))
   }
-  for (const resource of isPaused ? [] : graph.needsDiagnosis) {
-    if (slicer.shouldYield()) await slicer.pause()
+  for (const resource of resources) {
+    yield
     const cause = diagnosis.causeOf(resource)
     if (cause === null) continue
     const explanation = diagnosis.explain(resource)
@@ -151,14 +123,4 @@ function toProblem(
     affectedCount: roots.size,
     podCount,
   }
-}
-
-/** Returns 0 if the request fails. The Pod watch reports the same error. */
-async function countPods({ session }: ApiClient): Promise<number> {
-  const pods = { group: '', version: 'v1', resource: 'pods' }
-  const options = { limit: 1, metadataOnly: true, purpose: 'list pods' }
-  return listObjects(session, pods, options).then(
-    ({ items, remaining }) => items.length + (remaining ?? 0),
-    error => (isAppError(error) ? 0 : Promise.reject(error)),
-  )
 }

@@ -1,8 +1,7 @@
 /** Explains why a Pod is not running or ready. A symptom's `detail` is a container, image or reason. */
+import { type GraphResource, linkByName, pvcKind, type Symptom } from '#main/cluster/model/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { createExplanation, type Explanation, explainMissing, minuteMs, type RuleContext } from './causes.ts'
-import { type GraphResource, linkByName, pvcKind } from './graphResource.ts'
-import type { Symptom } from './symptoms.ts'
 
 /** How long a Pod can take to start or become ready before that is reported. */
 const startGraceMs = 2 * minuteMs
@@ -48,29 +47,29 @@ export function explainPod(pod: GraphResource, symptom: Symptom, context: RuleCo
 }
 
 /** The topmost owner that has a Pod template, which is where users fix a Pod. */
-export function workloadOf(resource: GraphResource, { reader }: RuleContext): GraphResource {
-  reader.rootOf(resource) // Starts the watches that load the owners.
+export function workloadOf(resource: GraphResource, { model }: RuleContext): GraphResource {
+  model.rootOf(resource) // Asks for the owners.
   const isWorkload = (candidate: GraphResource): boolean =>
     candidate !== resource &&
-    (candidate.podLabels === null || reader.graph.ownerOf(candidate)?.podLabels === null)
-  return reader.graph.rootOf(resource, isWorkload) ?? resource
+    (candidate.podLabels === null || model.graph.ownerOf(candidate)?.podLabels === null)
+  return model.graph.rootOf(resource, isWorkload) ?? resource
 }
 
-export function explainNodeFailure(pod: GraphResource, { reader, explain }: RuleContext): Explanation | null {
+export function explainNodeFailure(pod: GraphResource, { model, explain }: RuleContext): Explanation | null {
   const link = pod.links.find(({ relation }) => relation === 'runs on')
-  const node = link && reader.find(link).resources[0]
+  const node = link && model.find(link).resources[0]
   return node?.health.reason.startsWith('NotReady') ? explain(node) : null
 }
 
 function explainPvcFailure(
   pod: GraphResource,
   { message, since }: Symptom,
-  { reader, explain }: RuleContext,
+  { model, explain }: RuleContext,
 ): Explanation | null {
   for (const link of pod.links) {
     if (link.kind !== pvcKind) continue
-    if (reader.isMissing(link)) return explainMissing(pod, link, since)
-    const [pvc] = reader.find(link).resources
+    if (model.isMissing(link)) return explainMissing(pod, link, since)
+    const [pvc] = model.find(link).resources
     if (pvc === undefined || pvc.health.state === 'healthy') continue
     const cause = explain(pvc)
     if (cause !== null) return cause
@@ -112,11 +111,11 @@ function explainCrash(
   pod: GraphResource,
   workload: GraphResource,
   symptom: Symptom,
-  { reader, now }: RuleContext,
+  { model, now }: RuleContext,
 ): Explanation {
   const { detail, message, since, exitCode, isFinished } = symptom
   const container = `Container ${detail} of ${workload.kind.kind} ${workload.name}`
-  const probeWarning = reader.findWarning(pod, 'Unhealthy')
+  const probeWarning = model.findWarning(pod, 'Unhealthy')
   if (
     probeWarning !== null &&
     /^(Liveness|Startup) probe/.test(probeWarning.message) &&
@@ -137,20 +136,20 @@ function explainCrash(
 function explainMissingConfig(
   pod: GraphResource,
   { message, since }: Symptom,
-  { reader }: RuleContext,
+  { model }: RuleContext,
 ): Explanation | null {
   const linkFor = (kind: string, name: string) => {
     const groupKind = kind.toLowerCase() === 'secret' ? kinds.secret : kinds.configMap
-    return linkByName(reader.api, groupKind, pod.namespace, name)
+    return linkByName(model, groupKind, pod.namespace, name)
   }
   const [, kind, name = ''] = /\b(secret|configmap)s? "([^"]+)" not found/.exec(message) ?? []
-  if (kind !== undefined && reader.find(linkFor(kind, name)).resources.length === 0)
+  if (kind !== undefined && model.find(linkFor(kind, name)).resources.length === 0)
     return explainMissing(pod, linkFor(kind, name), since)
   const [, key, objectKind, objectName = ''] =
     /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
   if (objectKind !== undefined) {
     const link = linkFor(objectKind, objectName)
-    const responsible = reader.find(link).resources[0] ?? explainMissing(pod, link).cause.responsibleObject
+    const responsible = model.find(link).resources[0] ?? explainMissing(pod, link).cause.responsibleObject
     return createExplanation('key', responsible, {
       title: `${objectKind} ${objectName} has no key ${key}`,
       detail: message,
@@ -158,7 +157,7 @@ function explainMissingConfig(
       key: `${link.id}|${key}`,
     })
   }
-  const missingLink = pod.links.find(link => !link.isOptional && reader.isMissing(link))
+  const missingLink = pod.links.find(link => !link.isOptional && model.isMissing(link))
   return missingLink === undefined ? null : explainMissing(pod, missingLink, since)
 }
 
@@ -169,8 +168,8 @@ function explainSlowStart(
   context: RuleContext,
 ): Explanation | null {
   const { since } = symptom
-  const { reader, now } = context
-  const warning = reader.findWarning(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox')
+  const { model, now } = context
+  const warning = model.findWarning(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox')
   const waitedMs = now - since
   // Most Pods start within seconds, so their references are not looked up before that.
   if (warning === null && waitedMs < 10_000) return null
@@ -196,7 +195,7 @@ function explainNotReady(
   pod: GraphResource,
   workload: GraphResource,
   { detail, message, since }: Symptom,
-  { reader, now }: RuleContext,
+  { model, now }: RuleContext,
 ): Explanation | null {
   if (now - since < startGraceMs) return null
   const workloadLabel = `${workload.kind.kind} ${workload.name}`
@@ -204,6 +203,6 @@ function explainNotReady(
     detail === ''
       ? `Pods of ${workloadLabel} are not ready`
       : `Container ${detail} of ${workloadLabel} is not ready`
-  const warning = reader.findWarning(pod, 'Unhealthy')
+  const warning = model.findWarning(pod, 'Unhealthy')
   return createExplanation('probe', workload, { title, detail: warning?.message ?? message, since })
 }

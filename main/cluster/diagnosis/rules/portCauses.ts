@@ -1,10 +1,15 @@
 /** Finds Services and routes that refer to a port that does not exist. */
 
+import {
+  type ClusterModel,
+  type GraphResource,
+  type Link,
+  podKind,
+  toLinkedObject,
+} from '#main/cluster/model/index.ts'
 import { podPorts } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { createExplanation, type Explanation } from './causes.ts'
-import { type GraphResource, type Link, podKind, toLinkedObject } from './graphResource.ts'
-import type { ClusterReader } from './reader.ts'
 
 /** Whether the Service has endpoints only if its Pods declare a port by name. */
 export function hasOnlyNamedTargets({ kind, networkSpec }: GraphResource): boolean {
@@ -16,12 +21,12 @@ export function hasOnlyNamedTargets({ kind, networkSpec }: GraphResource): boole
 export function explainTargetPort(
   service: GraphResource,
   link: Link,
-  reader: ClusterReader,
+  model: ClusterModel,
 ): Explanation | null {
   const ports = listAt(service.networkSpec, 'ports')
   const names = ports.map(port => textAt(port, 'targetPort'))
   const targets = ports.map((port, index) => `${names[index]}/${textAt(port, 'protocol') || 'TCP'}`)
-  const { resources, availability } = reader.find(link)
+  const { resources, availability } = model.find(link)
   const pods = resources.filter(({ kind }) => kind === podKind)
   const hasTarget = (pod: GraphResource): boolean =>
     podPorts(pod.networkSpec).some(({ name, protocol }) => targets.includes(`${name}/${protocol}`))
@@ -32,7 +37,7 @@ export function explainTargetPort(
   })
 }
 
-export function explainBackendPort(route: GraphResource, reader: ClusterReader): Explanation | null {
+export function explainBackendPort(route: GraphResource, model: ClusterModel): Explanation | null {
   // ingress-nginx also accepts a targetPort, and it may be the default class.
   const mayBeNginx = route.kind.kind === 'Ingress' && /^$|nginx/.test(textAt(route.networkSpec, 'className'))
   const fields = mayBeNginx ? ['port', 'name', 'targetPort'] : ['port', 'name']
@@ -40,7 +45,7 @@ export function explainBackendPort(route: GraphResource, reader: ClusterReader):
     const port = at(backend, 'port', 'number') || at(backend, 'port', 'name') || at(backend, 'port')
     const id = `/${textAt(backend, 'kind') || 'Service'}|${textAt(backend, 'namespace') || route.namespace}/${textAt(backend, 'name')}`
     const link = route.links.find(item => item.id === id && item.kind.key === '/Service')
-    const service = link && reader.find(link).resources[0]
+    const service = link && model.find(link).resources[0]
     if (!service || !port || port === 'use-annotation' || at(service.networkSpec, 'type') === 'ExternalName')
       continue
     if (listAt(service.networkSpec, 'ports').some(item => fields.some(field => at(item, field) === port)))

@@ -1,6 +1,3 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
-import { SummaryStore } from '#main/cluster/live/index.ts'
-import type { ReceivedItem, StoreFactory } from '#main/cluster/watch/index.ts'
 import {
   type Application,
   detectApplication,
@@ -31,6 +28,7 @@ import {
   type ResourceInfo,
   stringMapAt,
   textAt,
+  timeAt,
 } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 import { extractNetworkSpec } from './networkSpec.ts'
@@ -41,6 +39,11 @@ export type Labels = Readonly<Record<string, string>>
 /** A kind with its `group/Kind` key. There is one instance for each kind. */
 export interface Kind extends GroupKind {
   readonly key: string
+}
+
+export interface KindLookup {
+  /** Returns the preferred version of a kind, or null if it is not served. */
+  findKind(group: string, kind: string): ResourceInfo | null
 }
 
 /** A reference with the ID of its target. */
@@ -105,16 +108,22 @@ export function idOf(kind: Kind, namespace: string, name: string): string {
   return `${kind.key}|${namespace}/${name}`
 }
 
-export function createLink(api: ApiClient, reference: Reference, uid = ''): Link {
+export function createLink(apis: KindLookup, reference: Reference, uid = ''): Link {
   const { relation, name, selector, isOptional } = reference
   const kind = internKind(reference.kind)
-  const namespace = api.findKind(kind.group, kind.kind)?.namespaced === false ? '' : reference.namespace
+  const namespace = apis.findKind(kind.group, kind.kind)?.namespaced === false ? '' : reference.namespace
   return { id: idOf(kind, namespace, name), relation, kind, namespace, name, selector, isOptional, uid }
 }
 
 /** A link to an object that is known by name only. */
-export function linkByName(api: ApiClient, kind: GroupKind, namespace: string, name: string, uid = ''): Link {
-  return createLink(api, { relation: 'owns', kind, namespace, name, selector: null, isOptional: false }, uid)
+export function linkByName(
+  apis: KindLookup,
+  kind: GroupKind,
+  namespace: string,
+  name: string,
+  uid = '',
+): Link {
+  return createLink(apis, { relation: 'owns', kind, namespace, name, selector: null, isOptional: false }, uid)
 }
 
 export function refOf({ info: { group, version, resource }, namespace, name }: GraphResource): ObjectRef {
@@ -135,20 +144,19 @@ export function isUnhealthy({ health, symptom }: GraphResource): boolean {
 }
 
 /**
- * Reduces a watched object to the few fields that maps and diagnoses need.
+ * Reduces an object to the few fields that maps and diagnoses need.
  * @param previous the preceding result. Replicas arrive consecutively, so equal fields are shared to save
  * memory.
  */
 export function toGraphResource(
-  api: ApiClient,
+  apis: KindLookup,
   info: ResourceInfo,
-  item: ReceivedItem,
+  received: KubeObject,
   previous: GraphResource | null = null,
 ): GraphResource | null {
-  if (item.object === null) return null
   // PartialObjectMetadata and list items lack the real kind.
-  const object = { ...item.object, apiVersion: apiVersionOf(info), kind: info.kind }
-  const { namespace, name, uid, created } = item
+  const object = { ...received, apiVersion: apiVersionOf(info), kind: info.kind }
+  const { namespace = '', name, uid = '' } = object.metadata
   const kind = internKind(info)
   const health = reuseIfEqual(healthOf(object), previous?.health)
   const symptom = detectSymptom(kind, object, health)
@@ -162,15 +170,15 @@ export function toGraphResource(
     namespace,
     name,
     uid,
-    created,
+    created: timeAt(object, 'metadata', 'creationTimestamp'),
     labels,
     podLabels,
     selector:
       podLabels === null || kind === podKind || !isBuiltInGroup(kind.group)
         ? ''
         : printLabelSelector(selectorAt(object, 'spec', 'selector') ?? []),
-    owners: reuseIfEqual(getOwnerLinks(api, kind, object), previous?.owners),
-    links: getReferenceLinks(api, object, previous?.links ?? emptyList),
+    owners: reuseIfEqual(getOwnerLinks(apis, kind, object), previous?.owners),
+    links: getReferenceLinks(apis, object, previous?.links ?? emptyList),
     application: reuseIfEqual(
       detectApplication(object) ??
         (podLabels && detectApplication({ ...object, metadata: { name, namespace, labels: podLabels } })),
@@ -198,29 +206,29 @@ function getTemplateLabels(kind: Kind, object: KubeObject): Labels | null {
   return stringMapAt(object, ...podTemplatePath(kind), 'metadata', 'labels')
 }
 
-function getOwnerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Link[] {
+function getOwnerLinks(apis: KindLookup, kind: Kind, object: KubeObject): readonly Link[] {
   const namespace = object.metadata.namespace ?? ''
   if (kind === eventKind) {
     const involved = at(object, 'involvedObject')
     const { group } = parseApiVersion(textAt(involved, 'apiVersion'))
     const target = { group, kind: textAt(involved, 'kind') }
-    return [linkByName(api, target, namespace, textAt(involved, 'name'), textAt(involved, 'uid'))]
+    return [linkByName(apis, target, namespace, textAt(involved, 'name'), textAt(involved, 'uid'))]
   }
   const service =
     kind === endpointSliceKind ? textAt(object.metadata.labels, 'kubernetes.io/service-name') : ''
-  if (service !== '') return [linkByName(api, kinds.service, namespace, service)]
+  if (service !== '') return [linkByName(apis, kinds.service, namespace, service)]
   // Ignore the Node owner of static Pods, so that they are not grouped under the Node.
   const owners = ownersOf(object).filter(owner => kind !== podKind || owner.kind.kind !== 'Node')
   if (owners.length === 0) return emptyList
   return owners
     .toSorted((a, b) => Number(b.isController) - Number(a.isController))
-    .map(owner => linkByName(api, owner.kind, namespace, owner.name, owner.uid))
+    .map(owner => linkByName(apis, owner.kind, namespace, owner.name, owner.uid))
 }
 
-function getReferenceLinks(api: ApiClient, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
+function getReferenceLinks(apis: KindLookup, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
   const links = new Map<string, Link>()
   for (const reference of referencesOf(object)) {
-    const link = reuseIfEqual(createLink(api, reference), reusable[links.size])
+    const link = reuseIfEqual(createLink(apis, reference), reusable[links.size])
     if (links.get(link.id)?.isOptional !== false) links.set(link.id, link)
   }
   return links.size === 0 ? emptyList : [...links.values()]
@@ -237,31 +245,6 @@ function detailOf(kind: Kind, object: KubeObject): string {
   if (kind.kind === 'CronJob') return textAt(object, 'spec', 'schedule')
   if (kind.kind === 'Ingress') return textAt(listAt(object, 'spec', 'rules')[0], 'host')
   return kind.kind.endsWith('Route') ? textAt({ host: listAt(object, 'spec', 'hostnames')[0] }, 'host') : ''
-}
-
-function createStoreFactory(format: 'objects' | 'metadata'): StoreFactory<SummaryStore<GraphResource>> {
-  return {
-    format,
-    create: (api, { resource }) => {
-      const info = api.find(resource)
-      let previous: GraphResource | null = null
-      return new SummaryStore(item => {
-        previous = info && toGraphResource(api, info, item, previous)
-        return previous
-      })
-    },
-  }
-}
-
-const objectStoreFactory = createStoreFactory('objects')
-const metadataStoreFactory = createStoreFactory('metadata')
-
-/** Kinds watched as metadata only, because their content is large or sensitive and not needed. */
-const metadataKindPattern =
-  /^(\/(ConfigMap|Secret|ServiceAccount)|apps\/ControllerRevision|rbac\.[^/]+\/(Cluster)?Role|coordination\.k8s\.io\/Lease)$/
-
-export function getStoreFactory(kind: Kind): StoreFactory<SummaryStore<GraphResource>> {
-  return metadataKindPattern.test(kind.key) ? metadataStoreFactory : objectStoreFactory
 }
 
 export function byId(a: GraphResource, b: GraphResource): number {

@@ -1,4 +1,6 @@
 /** A request that a controller sent and the API server rejected. */
+
+import { type GraphResource, internKind, linkByName, toLinkedObject } from '#main/cluster/model/index.ts'
 import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type GroupKind, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
 import { listAt, textAt } from '#shared/kube/index.ts'
@@ -10,7 +12,6 @@ import {
   toLink,
   toUnlinkedObject,
 } from './causes.ts'
-import { type GraphResource, internKind, linkByName, toLinkedObject } from './graphResource.ts'
 
 interface FailedRequest {
   /** The object that reports the error. */
@@ -41,7 +42,7 @@ export function explainBlockedRequest(request: FailedRequest, context: RuleConte
   if (blockers[0] === undefined) return null
   const { code, kind, name, title } = blockers[0]
   const blockingObject = findObject(kind, object.namespace, name, context)
-  if (object.ref !== null && context.reader.isMissing(toLink(context.reader, blockingObject)))
+  if (object.ref !== null && context.model.isMissing(toLink(context.model, blockingObject)))
     return createExplanation('retry', object, {
       title: `${object.kind} ${object.name} is waiting for its controller to retry`,
       detail: `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
@@ -67,10 +68,10 @@ export function findObject(
   kind: GroupKind,
   namespace: string,
   name: string,
-  { reader }: RuleContext,
+  { model }: RuleContext,
 ): LinkedObject {
-  const link = linkByName(reader.api, kind, namespace, name)
-  const [resource] = reader.find(link).resources
+  const link = linkByName(model, kind, namespace, name)
+  const [resource] = model.find(link).resources
   return resource === undefined ? toUnlinkedObject(link) : toLinkedObject(resource)
 }
 
@@ -95,7 +96,7 @@ function findBlocker(
     }
   }
   if (failure?.type === 'conversion') {
-    const info = context.reader.api.findKind(failure.group, failure.kind)
+    const info = context.model.findKind(failure.group, failure.kind)
     if (info === null) return null
     const crdKind = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
     const title = `The conversion webhook of ${info.kind} blocks ${description}`
@@ -142,10 +143,7 @@ function createBackendBlocker(code: string, kind: GroupKind, name: string, title
 function listObjects(
   kindNames: readonly GroupKind[],
   namespace: string,
-  { reader }: RuleContext,
+  { model }: RuleContext,
 ): readonly GraphResource[] {
-  return kindNames.map(internKind).flatMap(kind => {
-    reader.loader.require(kind, namespace)
-    return [...reader.graph.ofKind(kind)].filter(resource => resource.namespace === namespace)
-  })
+  return kindNames.flatMap(kind => model.list(internKind(kind), namespace).resources)
 }

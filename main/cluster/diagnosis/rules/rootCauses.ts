@@ -1,4 +1,6 @@
 /** Joins reported failures with the causes in the graph: blocked request → webhook → Service → workload. */
+
+import { byId, type GraphResource, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
 import type { Cause, Failure, FailureEffect, LinkedObject } from '#shared/kinds/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
@@ -9,7 +11,6 @@ import {
   type RuleContext,
   toLink,
 } from './causes.ts'
-import { byId, type GraphResource, podKind, toLinkedObject } from './graphResource.ts'
 import { workloadOf } from './podCauses.ts'
 
 /** A root cause and the failures it explains, most severe first. */
@@ -62,7 +63,7 @@ export class RootCauses {
 
   get failingResources(): readonly GraphResource[] {
     return [...this.#failuresByObjectId.keys(), ...this.#backendCauses.keys()].flatMap(
-      id => this.#context.reader.graph.get(id) ?? [],
+      id => this.#context.model.graph.get(id) ?? [],
     )
   }
 
@@ -106,7 +107,7 @@ export class RootCauses {
   }
 
   #explain({ code, dependency, responsibleObject, detail, since }: Failure): Explanation | null {
-    const { reader } = this.#context
+    const { model } = this.#context
     if (code === 'releaseFailed')
       return explainBlockedRequest(
         {
@@ -118,22 +119,22 @@ export class RootCauses {
         this.#context,
       )
     if (dependency === undefined) return null
-    const link = toLink(reader, dependency)
+    const link = toLink(model, dependency)
     if (dependency.ref === null) return explainMissing(null, link)
-    const [service] = reader.find(link).resources
+    const [service] = model.find(link).resources
     return service === undefined ? null : explainService(service, this.#context)
   }
 }
 
 /** Explains why a Service has no ready endpoints. */
 function explainService(service: GraphResource, context: RuleContext): Explanation | null {
-  const { reader, explain } = context
+  const { model, explain } = context
   const link = service.links.find(({ selector }) => selector !== null)
   if (link === undefined) return null
-  if (reader.isMissing(link)) return explainMissing(service, link)
+  if (model.isMissing(link)) return explainMissing(service, link)
   const own = explain(service)
   if (own?.cause.code === 'targetPort') return own
-  const selected = reader.find(link).resources.toSorted(byId)
+  const selected = model.find(link).resources.toSorted(byId)
   for (const resource of selected) {
     const explanation = explain(resource)
     if (explanation !== null)

@@ -1,5 +1,15 @@
 /** Finds Ingresses and Gateway API routes whose backend is blocked by network policies. */
 
+import {
+  byId,
+  type ClusterModel,
+  type GraphResource,
+  internKind,
+  type Kind,
+  type Labels,
+  linkByName,
+  podKind,
+} from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { isBuiltInGroup, kinds, labelMapSelectorAt } from '#shared/kinds/index.ts'
 import {
@@ -8,7 +18,6 @@ import {
   isEqual,
   type KubeObject,
   listAt,
-  parseApiVersion,
   printLabelSelector,
   textAt,
 } from '#shared/kube/index.ts'
@@ -18,16 +27,6 @@ import { isUnevaluatedKind, NetworkModel, policyKinds } from '#shared/network/mo
 import { refId, refOf } from '#shared/network/refs.ts'
 import { toWorkloadInfo } from '#shared/network/workloads.ts'
 import { createExplanation, type Explanation } from './causes.ts'
-import {
-  byId,
-  type GraphResource,
-  internKind,
-  type Kind,
-  type Labels,
-  linkByName,
-  podKind,
-} from './graphResource.ts'
-import type { ClusterReader } from './reader.ts'
 
 const nameLabel = 'app.kubernetes.io/name'
 const namespaceKind = internKind(kinds.namespace)
@@ -44,34 +43,32 @@ const resultCache = new WeakMap<
 
 /** Caches its lookups, so use a new instance after every change. */
 export class RouteCauses {
-  readonly #reader: ClusterReader
+  readonly #model: ClusterModel
   readonly #byNamespace = new Map<Kind, ReadonlyMap<string, readonly GraphResource[]>>()
   readonly #pods = new Map<string, readonly GraphResource[]>()
 
-  constructor(reader: ClusterReader) {
-    this.#reader = reader
+  constructor(model: ClusterModel) {
+    this.#model = model
   }
 
   explain(route: GraphResource): Explanation | null {
-    const reader = this.#reader
-    const servedKinds = policyKinds
-      .filter(({ group, kind }) => reader.api.findKind(group, kind))
-      .map(internKind)
-    if (reader.isInScope(route) && reader.scope.namespace === '') {
-      for (const kind of servedKinds) reader.loader.require(kind, '')
-      if (servedKinds.every(kind => reader.graph.ofKind(kind).size === 0)) return null
+    const model = this.#model
+    const servedKinds = policyKinds.filter(({ group, kind }) => model.findKind(group, kind)).map(internKind)
+    if (model.scope?.namespace === '') {
+      for (const kind of servedKinds) model.require(kind, '')
+      if (servedKinds.every(kind => model.graph.ofKind(kind).size === 0)) return null
     }
     const services = route.links.flatMap(link =>
-      link.relation === 'routes to' && link.kind.key === '/Service' ? reader.find(link).resources : [],
+      link.relation === 'routes to' && link.kind.key === '/Service' ? model.find(link).resources : [],
     )
     const proxies = this.#findProxyPods(route)
     const namespaceNames = [...new Set([...services, ...proxies].map(({ namespace }) => namespace))]
     const policies = this.#list(servedKinds, namespaceNames)
     if (!policies?.length) return null
-    const backends = services.flatMap(({ links }) => links.map(link => reader.find(link)))
+    const backends = services.flatMap(({ links }) => links.map(link => model.find(link)))
     const needsLabels = proxies.length > 0 || policies.some(({ namespace }) => namespace === '')
     const namespaces = needsLabels
-      ? namespaceNames.map(name => reader.find(linkByName(reader.api, namespaceKind, '', name)))
+      ? namespaceNames.map(name => model.find(linkByName(model, namespaceKind, '', name)))
       : []
     if ([...backends, ...namespaces].some(({ availability }) => availability !== 'known')) return null
     if (namespaces.some(({ resources }) => resources.length === 0)) return null
@@ -88,24 +85,23 @@ export class RouteCauses {
 
   /** A Cilium or Calico policy can allow traffic that no NetworkPolicy allows. */
   #hasPossibleCniPolicies(namespaces: readonly string[]): boolean {
-    const { resources, failures } = this.#reader.api.discovery.get()
-    const failedGroups = failures.map(({ groupVersion }) => parseApiVersion(groupVersion).group)
+    const { resources, failedGroups } = this.#model.sources.servedApis
     return (
-      failedGroups.some(group => !isBuiltInGroup(group) && !group.includes('metrics.')) ||
+      [...failedGroups].some(group => !isBuiltInGroup(group) && !group.includes('metrics.')) ||
       this.#list(resources.filter(isUnevaluatedKind).map(internKind), namespaces)?.length !== 0
     )
   }
 
   /** Lists the objects in these namespaces or at cluster scope. Null if any list is unavailable. */
   #list(targetKinds: readonly Kind[], namespaces: readonly string[]): readonly GraphResource[] | null {
-    const { api, graph, loader } = this.#reader
+    const model = this.#model
     const lists = targetKinds.flatMap(kind => {
       const byNamespace = getOrCreate(this.#byNamespace, kind, () =>
-        Map.groupBy(graph.ofKind(kind), item => item.namespace),
+        Map.groupBy(model.graph.ofKind(kind), item => item.namespace),
       )
-      const scopes = api.findKind(kind.group, kind.kind)?.namespaced ? namespaces : ['']
+      const scopes = model.findKind(kind.group, kind.kind)?.namespaced ? namespaces : ['']
       return scopes.map(scope =>
-        loader.require(kind, scope) === 'known' ? (byNamespace.get(scope) ?? []) : null,
+        model.require(kind, scope) === 'known' ? (byNamespace.get(scope) ?? []) : null,
       )
     })
     return lists.every(list => list !== null) ? lists.flat() : null
@@ -116,7 +112,7 @@ export class RouteCauses {
     const className = textAt(networkSpec, 'className')
     if (className !== '') {
       const kind = { group: 'networking.k8s.io', kind: 'IngressClass' }
-      const [ingressClass] = this.#reader.find(linkByName(this.#reader.api, kind, '', className)).resources
+      const [ingressClass] = this.#model.find(linkByName(this.#model, kind, '', className)).resources
       const name = ingressControllers.get(textAt(ingressClass?.networkSpec, 'controller'))
       return name === undefined
         ? []
@@ -137,15 +133,15 @@ export class RouteCauses {
 
   /** An empty namespace means all namespaces. */
   #findPodsByLabels(namespace: string, labels: Labels): readonly GraphResource[] {
-    const { graph, loader } = this.#reader
+    const model = this.#model
     const selector = labelMapSelectorAt(labels) ?? []
     const labelSelector = printLabelSelector(selector)
     return getOrCreate(this.#pods, `${namespace}|${labelSelector}`, () => {
       const namespaceNames =
         namespace === '' ? this.#list([namespaceKind], [])?.map(({ name }) => name) : [namespace]
-      if (!namespaceNames || loader.require(podKind, namespace, () => ({ labelSelector })) !== 'known')
+      if (!namespaceNames || model.require(podKind, namespace, () => ({ labelSelector })) !== 'known')
         return []
-      return distinctPods(namespaceNames.flatMap(name => [...graph.select(name, selector)]))
+      return distinctPods(namespaceNames.flatMap(name => [...model.graph.select(name, selector)]))
     })
   }
 }

@@ -1,9 +1,17 @@
 /** Explains why an object is still terminating. */
+
+import {
+  byId,
+  type GraphResource,
+  internKind,
+  podKind,
+  refOf,
+  type Symptom,
+  toLinkedObject,
+} from '#main/cluster/model/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import { createExplanation, type Explanation, minuteMs, type RuleContext } from './causes.ts'
-import { byId, type GraphResource, internKind, podKind, refOf, toLinkedObject } from './graphResource.ts'
 import { explainNodeFailure } from './podCauses.ts'
-import type { Symptom } from './symptoms.ts'
 
 /** A deletion is reported after `slowDeletionMs`, and counts as stuck after `stuckDeletionMs`. */
 const slowDeletionMs = 15_000
@@ -37,7 +45,7 @@ export function explainStuckDeletion(
   const ownerId = resource.owners[0]?.uid || resource.id
   const cacheKey = JSON.stringify([resource.kind.key, ownerId, resource.labels, finalizers])
   const trace = waitsForFinalizer
-    ? context.reader.evidence.trace(cacheKey, { type: 'finalizer', ref: refOf(resource) })
+    ? context.evidence.trace(cacheKey, { type: 'finalizer', ref: refOf(resource) })
     : undefined
   const description = `the removal of finalizer ${finalizers}`
   return (
@@ -61,14 +69,14 @@ export function explainStuckDeletion(
 function explainRemainingContent(
   namespace: GraphResource,
   { remainingMessage }: Symptom,
-  { reader, explain }: RuleContext,
+  { model, candidates, explain }: RuleContext,
 ): Explanation | null {
-  const { resources } = reader.api.discovery.get()
+  const { resources } = model.sources.servedApis
   const kinds = resources
     .filter(({ resource, group }) => remainingMessage?.includes(` ${resource}.${group} has `))
     .map(internKind)
-  for (const kind of kinds) reader.loader.require(kind, namespace.name)
-  const [first] = [...reader.graph.needsDiagnosis]
+  for (const kind of kinds) model.require(kind, namespace.name)
+  const [first] = [...candidates]
     .filter(
       resource =>
         resource.namespace === namespace.name &&

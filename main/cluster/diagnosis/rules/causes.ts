@@ -1,8 +1,14 @@
 /** The result of a diagnosis rule: why an object is unhealthy. */
+import {
+  type ClusterModel,
+  type GraphResource,
+  type Link,
+  linkByName,
+  toLinkedObject,
+} from '#main/cluster/model/index.ts'
+import type { FailureReport, StalledRequest, StalledTrace } from '#shared/ipc/index.ts'
 import type { Cause, FailureEffect, HealthState, LinkedObject } from '#shared/kinds/index.ts'
 import { printLabelSelector } from '#shared/kube/index.ts'
-import { type GraphResource, type Link, linkByName, toLinkedObject } from './graphResource.ts'
-import type { ClusterReader } from './reader.ts'
 
 export interface Explanation {
   readonly cause: Cause
@@ -16,9 +22,20 @@ export interface Explanation {
   readonly blockedId?: string
 }
 
+/** What admission, Helm and the control plane know beyond the state of objects. */
+export interface ExternalEvidence {
+  readonly reports: readonly FailureReport[]
+  /** Returns undefined, and records the request for the caller, if the trace is not available yet. */
+  trace(key: string, request: StalledRequest): StalledTrace | undefined
+}
+
 export interface RuleContext {
-  readonly reader: ClusterReader
+  readonly model: ClusterModel
+  readonly evidence: ExternalEvidence
+  /** The current time, or the time of a snapshot. */
   readonly now: number
+  /** Every object that may have a problem. */
+  readonly candidates: ReadonlySet<GraphResource>
   explain(resource: GraphResource): Explanation | null
 }
 
@@ -69,11 +86,8 @@ export function idOfObject({ kind, ref, group, namespace, name }: LinkedObject):
   return `${ref?.resource.group ?? group ?? ''}/${kind}|${namespace}/${name}`
 }
 
-export function toLink(
-  { api }: ClusterReader,
-  { kind, ref, group = '', namespace, name }: LinkedObject,
-): Link {
-  return linkByName(api, { group: ref?.resource.group ?? group, kind }, namespace, name)
+export function toLink(model: ClusterModel, { kind, ref, group = '', namespace, name }: LinkedObject): Link {
+  return linkByName(model, { group: ref?.resource.group ?? group, kind }, namespace, name)
 }
 
 export function explainMissing(referrer: GraphResource | null, link: Link, since = 0): Explanation {

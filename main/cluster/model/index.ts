@@ -1,0 +1,34 @@
+/**
+ * The cluster model: a read-only view of objects and their relations, as they are or with planned changes.
+ * `LiveModel` fills it from watches, and `readModel` answers one question with it.
+ */
+
+export { ClusterModel } from './clusterModel.ts'
+export { commonKinds } from './commonKinds.ts'
+export { ResourceGraph } from './graph.ts'
+export {
+  byId,
+  endpointSliceKind,
+  eventKind,
+  type GraphResource,
+  internKind,
+  isProblem,
+  isUnhealthy,
+  type Kind,
+  type Labels,
+  type Link,
+  linkByName,
+  podKind,
+  pvcKind,
+  refOf,
+  secretKind,
+  toLinkedObject,
+} from './graphResource.ts'
+export { IndexedGraph } from './indexedGraph.ts'
+export { LiveModel } from './liveModel.ts'
+export { combineLoadStatus } from './loadStatus.ts'
+export { isRoute } from './networkSpec.ts'
+export { readModel } from './readModel.ts'
+export { ResourceIndex } from './resourceIndex.ts'
+export type { Symptom } from './symptoms.ts'
+export type { Availability, Scope } from './types.ts'
