@@ -56,6 +56,8 @@ export interface Reference {
   readonly selector: LabelSelector | null
   /** True if the referring object works without the target. */
   readonly isOptional: boolean
+  /** True if a running container does not see changes, as with environment variables and subPath mounts. */
+  readonly isReadAtStart?: boolean
 }
 
 export const kinds = {

@@ -15,6 +15,12 @@ export const podSelectorKinds: readonly GroupKind[] = [
   { group: 'networking.k8s.io', kind: 'NetworkPolicy' },
 ]
 
+type Usage = Partial<Pick<Reference, 'isOptional' | 'isReadAtStart'>>
+
+function hasSubPath(mount: unknown): boolean {
+  return textAt(mount, 'subPath') !== '' || textAt(mount, 'subPathExpr') !== ''
+}
+
 /** The objects that a Pod spec references. */
 export function podReferences(object: KubeObject, spec: unknown): readonly Reference[] {
   const namespace = namespaceOf(object)
@@ -24,7 +30,7 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
     kind: GroupKind,
     source: unknown,
     field = 'name',
-    isOptional = false,
+    { isOptional = false, isReadAtStart = relation === 'reads' }: Usage = {},
   ): void => {
     if (source !== undefined)
       references.push(
@@ -34,20 +40,16 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
           namespace,
           textAt(source, field),
           isOptional || at(source, 'optional') === true,
-        ),
+        ).map(reference => (isReadAtStart ? { ...reference, isReadAtStart } : reference)),
       )
   }
-  add('runs on', kinds.node, spec, 'nodeName', true)
-  add(
-    'runs as',
-    kinds.serviceAccount,
-    spec,
-    'serviceAccountName',
-    textAt(spec, 'serviceAccountName') === 'default',
-  )
+  add('runs on', kinds.node, spec, 'nodeName', { isOptional: true })
+  add('runs as', kinds.serviceAccount, spec, 'serviceAccountName', {
+    isOptional: textAt(spec, 'serviceAccountName') === 'default',
+  })
   // The kubelet only warns about a missing pull Secret.
   for (const secret of listAt(spec, 'imagePullSecrets'))
-    add('pulls images with', kinds.secret, secret, 'name', true)
+    add('pulls images with', kinds.secret, secret, 'name', { isOptional: true })
   for (const claim of listAt(spec, 'resourceClaims'))
     add('claims', kinds.resourceClaim, claim, 'resourceClaimName')
   // A StatefulSet's claim template replaces the volume of the same name.
@@ -56,21 +58,22 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
   )
   const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(key => listAt(spec, key))
   const mounts = containers.flatMap(container => listAt(container, 'volumeMounts'))
-  const mountedVolumes = new Set(mounts.map(mount => textAt(mount, 'name')))
+  const mountsByVolume = Map.groupBy(mounts, mount => textAt(mount, 'name'))
   for (const volume of listAt(spec, 'volumes')) {
     if (claimTemplateNames.includes(textAt(volume, 'name'))) continue
+    const volumeMounts = mountsByVolume.get(textAt(volume, 'name')) ?? []
     // The kubelet skips a volume that no container mounts. The scheduler still needs its PVC.
-    const isUnused = !mountedVolumes.has(textAt(volume, 'name'))
-    add('mounts', kinds.configMap, at(volume, 'configMap'), 'name', isUnused)
-    add('mounts', kinds.secret, at(volume, 'secret'), 'secretName', isUnused)
+    const usage = { isOptional: volumeMounts.length === 0, isReadAtStart: volumeMounts.some(hasSubPath) }
+    add('mounts', kinds.configMap, at(volume, 'configMap'), 'name', usage)
+    add('mounts', kinds.secret, at(volume, 'secret'), 'secretName', usage)
     add('mounts', kinds.volumeClaim, at(volume, 'persistentVolumeClaim'), 'claimName')
     if (object.kind === 'Pod' && at(volume, 'ephemeral') !== undefined)
       add('mounts', kinds.volumeClaim, { name: `${object.metadata.name}-${textAt(volume, 'name')}` })
     // Every Pod gets this volume for its ServiceAccount token.
     if (textAt(volume, 'name').startsWith('kube-api-access-')) continue
     for (const source of listAt(volume, 'projected', 'sources')) {
-      add('mounts', kinds.configMap, at(source, 'configMap'), 'name', isUnused)
-      add('mounts', kinds.secret, at(source, 'secret'), 'name', isUnused)
+      add('mounts', kinds.configMap, at(source, 'configMap'), 'name', usage)
+      add('mounts', kinds.secret, at(source, 'secret'), 'name', usage)
     }
   }
   for (const container of containers) {

@@ -3,7 +3,6 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { startProxy } from '../cluster/harness/index.ts'
 import { createKeyPair, startConversionWebhook } from '../support/realistic/conversion.ts'
 import { runHelm } from '../support/realistic/index.ts'
 import {
@@ -118,19 +117,6 @@ describe('Kubernetes upgrades', () => {
       'webhook-blocks-drain closed',
     ])
     expect(summarize(warnings)).toContain('admission-matches-eviction open')
-  })
-
-  it('finds a webhook that must admit its only Pod, although its endpoints load slowly', async () => {
-    const cluster = sharedCluster()
-    const clientConfig = await cluster.webhook.createService('hooks', 'hook', '/')
-    await apply(webhookConfiguration('runtime', createRule(['v1'], '', 'pods'), clientConfig))
-    const proxy = await startProxy(cluster)
-    onTestFinished(() => proxy.stop())
-    await proxy.addFault({ action: 'delay', delayMs: 1000, match: { path: '/endpointslices' } })
-    const { stdout } = await runCli(['check-upgrade', '--to', '1.37', '--kubeconfig', proxy.kubeconfig], {
-      home: cluster.dir,
-    })
-    expect(stdout).toContain('has one replica and must admit its own Pods')
   })
 })
 

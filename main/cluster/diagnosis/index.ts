@@ -6,6 +6,8 @@
 export { createProblemHandlers } from './handlers.ts'
 export { explainMissing, idOfObject, severityOf, toUnlinkedObject, worstOf } from './rules/causes.ts'
 export { Diagnosis } from './rules/diagnosis.ts'
+export { findBlockingPdbs } from './rules/drainBudgets.ts'
+export { findBlockingWebhooks, matchesEvictions } from './rules/drainWebhooks.ts'
 export { workloadOf } from './rules/podCauses.ts'
 export { extensionGroupPattern } from './rules/requiredLinks.ts'
 export { type DiagnosisDependencies, type DiagnosisQuery, watchDiagnosis } from './watchDiagnosis.ts'

@@ -1,7 +1,9 @@
 import type { Sources } from '#main/cluster/live/index.ts'
+import { withOverlay } from '#main/cluster/live/index.ts'
 import { nameSelector } from '#main/cluster/watch/index.ts'
 import { bindingParamReferences, kindInfo, longRunningWorkloads } from '#shared/kinds/index.ts'
 import { matchesLabels, printLabelSelector, type ResourceInfo } from '#shared/kube/index.ts'
+import type { Overlay } from '#shared/overlay/index.ts'
 import type { ResourceGraph } from './graph.ts'
 import {
   createLink,
@@ -11,9 +13,12 @@ import {
   type Kind,
   type KindLookup,
   type Link,
+  nodeKind,
+  nodeNameOf,
   podKind,
 } from './graphResource.ts'
-import type { Availability, ModelInputs, Scope, WatchFilter } from './types.ts'
+import { OverlayGraph } from './overlayGraph.ts'
+import type { Availability, ModelInputs, Requirements, Scope, WatchFilter } from './types.ts'
 
 export interface LookupResult {
   readonly resources: readonly GraphResource[]
@@ -33,12 +38,35 @@ export class ClusterModel implements KindLookup {
   readonly sources: Sources
   readonly scope: Scope | null
   readonly #inputs: ModelInputs
+  #podsByNode: ReadonlyMap<string, readonly GraphResource[]> | undefined
 
   constructor(inputs: ModelInputs) {
     this.graph = inputs.graph
     this.sources = inputs.sources
     this.scope = inputs.scope
     this.#inputs = inputs
+  }
+
+  /** The same cluster after the changes, before any controller reacts. Nothing is copied. */
+  with(overlay: Overlay): ClusterModel {
+    const sources = withOverlay(this.sources, overlay)
+    const served = new Set(this.sources.servedApis.resources)
+    const planned = sources.servedApis.resources.filter(info => info.preferred && !served.has(info))
+    const findPlanned = (group: string, kind: string): ResourceInfo | null =>
+      planned.find(info => info.group === group && info.kind === kind) ?? null
+    const apis: KindLookup = {
+      findKind: (group, kind) => this.findKind(group, kind) ?? findPlanned(group, kind),
+    }
+    const requirements: Requirements = {
+      ...this.#inputs.requirements,
+      require: (kind, namespace, filter) => {
+        const availability = this.require(kind, namespace, filter)
+        // A new CRD has no objects but the planned ones.
+        return availability === 'notServed' && findPlanned(kind.group, kind.kind) ? 'known' : availability
+      },
+    }
+    const graph = new OverlayGraph(this.graph, overlay, apis)
+    return new ClusterModel({ apis, graph, sources, requirements, scope: this.scope })
   }
 
   findKind(group: string, kind: string): ResourceInfo | null {
@@ -71,7 +99,7 @@ export class ClusterModel implements KindLookup {
       selector === null
         ? { fieldSelector: nameSelector(name) }
         : { labelSelector: printLabelSelector(selector) }
-    const availability = this.require(kind, namespace, filter)
+    const availability = this.graph.isPlanned(link.id) ? 'known' : this.require(kind, namespace, filter)
     if (selector !== null && kind === podKind)
       return {
         resources: [...this.graph.select(namespace, selector)],
@@ -85,6 +113,18 @@ export class ClusterModel implements KindLookup {
         ? item.name === name && item.namespace !== ''
         : matchesLabels(selector, item.labels) && (namespace === '' || item.namespace === namespace)
     return { resources: [...this.graph.ofKind(kind)].filter(matches), availability }
+  }
+
+  /** The objects of one kind that reference the target by name, from its namespace or from cluster scope. */
+  findReferrers(target: Pick<Link, 'id' | 'kind' | 'namespace' | 'name'>, kind: Kind): LookupResult {
+    if (kind === podKind && target.kind === nodeKind) {
+      const availability = this.require(kind, '', () => ({ fieldSelector: `spec.nodeName=${target.name}` }))
+      this.#podsByNode ??= Map.groupBy(this.graph.ofKind(kind), nodeNameOf)
+      return { resources: this.#podsByNode.get(target.name) ?? [], availability }
+    }
+    const isNamespaced = this.findKind(kind.group, kind.kind)?.namespaced !== false
+    const availability = this.require(kind, isNamespaced ? target.namespace : '')
+    return { resources: [...this.graph.referrersOf(target)].filter(item => item.kind === kind), availability }
   }
 
   /** True only if the target is known not to exist. */

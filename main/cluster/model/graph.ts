@@ -18,6 +18,11 @@ export abstract class ResourceGraph {
   /** The Pods and workloads whose Pod labels match. */
   abstract select(namespace: string, selector: LabelSelector): Generator<GraphResource>
 
+  /** Whether a planned change writes or deletes the object, so that its state is known without loading it. */
+  isPlanned(_id: string): boolean {
+    return false
+  }
+
   /** Returns the link's target, unless the link specifies a different UID. */
   target({ id, uid }: Link): GraphResource | undefined {
     const resource = this.get(id)

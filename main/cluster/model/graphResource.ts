@@ -1,3 +1,4 @@
+import { mirrorAnnotation } from '#shared/apiserver/eviction/filters.ts'
 import {
   type Application,
   detectApplication,
@@ -9,6 +10,7 @@ import {
   isBuiltInGroup,
   kinds,
   type LinkedObject,
+  mainOwner,
   ownersOf,
   podSpecOf,
   podTemplatePath,
@@ -20,6 +22,7 @@ import {
   apiVersionOf,
   at,
   isEqual,
+  isPodReady,
   type KubeObject,
   listAt,
   type ObjectRef,
@@ -54,6 +57,14 @@ export interface Link extends Reference {
   readonly uid: string
 }
 
+/** The fields that decide whether a Pod can be evicted, and whether it is then replaced. */
+interface PodState {
+  readonly phase: string
+  readonly isReady: boolean
+  readonly isMirror: boolean
+  readonly hasController: boolean
+}
+
 export interface GraphResource {
   /** `group/Kind|namespace/name`. */
   readonly id: string
@@ -80,6 +91,8 @@ export interface GraphResource {
   readonly detail: string
   /** The ready endpoints of an EndpointSlice. A Pod has the same entry in its IPv4 and IPv6 slices. */
   readonly endpoints: readonly string[]
+  /** Null for other kinds. */
+  readonly pod: PodState | null
   readonly networkSpec: unknown
   /** Kept only for the few kinds whose fields are read later. */
   readonly object: KubeObject | null
@@ -88,7 +101,8 @@ export interface GraphResource {
 const knownKinds = new Map<string, Kind>()
 const emptyList: readonly never[] = []
 const noLabels: Labels = {}
-const fullObjectKindPattern = /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$)/
+const fullObjectKindPattern =
+  /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$|autoscaling\/)/
 
 export function internKind({ group, kind }: GroupKind): Kind {
   const key = `${group}/${kind}`
@@ -99,6 +113,8 @@ export function internKind({ group, kind }: GroupKind): Kind {
 }
 
 export const podKind = internKind(kinds.pod)
+export const nodeKind = internKind(kinds.node)
+export const namespaceKind = internKind(kinds.namespace)
 export const eventKind = internKind(kinds.event)
 export const endpointSliceKind = internKind(kinds.endpointSlice)
 export const secretKind = internKind(kinds.secret)
@@ -109,10 +125,20 @@ export function idOf(kind: Kind, namespace: string, name: string): string {
 }
 
 export function createLink(apis: KindLookup, reference: Reference, uid = ''): Link {
-  const { relation, name, selector, isOptional } = reference
+  const { relation, name, selector, isOptional, isReadAtStart = false } = reference
   const kind = internKind(reference.kind)
   const namespace = apis.findKind(kind.group, kind.kind)?.namespaced === false ? '' : reference.namespace
-  return { id: idOf(kind, namespace, name), relation, kind, namespace, name, selector, isOptional, uid }
+  return {
+    id: idOf(kind, namespace, name),
+    relation,
+    kind,
+    namespace,
+    name,
+    selector,
+    isOptional,
+    isReadAtStart,
+    uid,
+  }
 }
 
 /** A link to an object that is known by name only. */
@@ -133,6 +159,11 @@ export function refOf({ info: { group, version, resource }, namespace, name }: G
 export function toLinkedObject(resource: GraphResource): LinkedObject {
   const { kind, namespace, name } = resource
   return { kind: kind.kind, namespace, name, ref: refOf(resource) }
+}
+
+/** Empty for a Pod that is not scheduled. */
+export function nodeNameOf({ links }: GraphResource): string {
+  return links.find(({ relation }) => relation === 'runs on')?.name ?? ''
 }
 
 export function isProblem(state: HealthState | null): boolean {
@@ -196,8 +227,18 @@ export function toGraphResource(
             .filter(({ isReady }) => isReady)
             .map(({ pod, addresses }) => pod?.name ?? addresses.join())
         : emptyList,
+    pod: kind === podKind ? reuseIfEqual(getPodState(object), previous?.pod) : null,
     networkSpec: reuseIfEqual(extractNetworkSpec(kind, object), previous?.networkSpec),
     object: fullObjectKindPattern.test(kind.key) ? object : null,
+  }
+}
+
+function getPodState(pod: KubeObject): PodState {
+  return {
+    phase: textAt(pod, 'status', 'phase'),
+    isReady: isPodReady(pod),
+    isMirror: pod.metadata.annotations?.[mirrorAnnotation] !== undefined,
+    hasController: mainOwner(pod)?.isController === true,
   }
 }
 
@@ -228,10 +269,15 @@ function getOwnerLinks(apis: KindLookup, kind: Kind, object: KubeObject): readon
 function getReferenceLinks(apis: KindLookup, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
   const links = new Map<string, Link>()
   for (const reference of referencesOf(object)) {
-    const link = reuseIfEqual(createLink(apis, reference), reusable[links.size])
-    if (links.get(link.id)?.isOptional !== false) links.set(link.id, link)
+    const link = createLink(apis, reference)
+    const earlier = links.get(link.id)
+    const preferred = earlier?.isOptional === false ? earlier : link
+    const isReadAtStart = link.isReadAtStart || earlier?.isReadAtStart
+    links.set(link.id, isReadAtStart ? { ...preferred, isReadAtStart } : preferred)
   }
-  return links.size === 0 ? emptyList : [...links.values()]
+  return links.size === 0
+    ? emptyList
+    : [...links.values()].map((link, index) => reuseIfEqual(link, reusable[index]))
 }
 
 function reuseIfEqual<Value>(value: Value, existing: Value | undefined): Value {

@@ -18,6 +18,8 @@ export {
   type Labels,
   type Link,
   linkByName,
+  namespaceKind,
+  nodeNameOf,
   podKind,
   pvcKind,
   refOf,
@@ -26,9 +28,12 @@ export {
 } from './graphResource.ts'
 export { IndexedGraph } from './indexedGraph.ts'
 export { LiveModel } from './liveModel.ts'
-export { combineLoadStatus } from './loadStatus.ts'
+export { combineLoadStatus, describeLoadGaps } from './loadStatus.ts'
 export { isRoute } from './networkSpec.ts'
-export { readModel } from './readModel.ts'
+export { toPodOutline } from './podOutline.ts'
+export { type ReadOptions, readModel } from './readModel.ts'
 export { ResourceIndex } from './resourceIndex.ts'
+export { toServiceSources } from './serviceSources.ts'
 export type { Symptom } from './symptoms.ts'
 export type { Availability, Scope } from './types.ts'
+export { withoutPods } from './withoutPods.ts'

@@ -1,4 +1,5 @@
 import { type Sources, trackLoadingKinds } from '#main/cluster/live/index.ts'
+import { toServiceSources } from '#main/cluster/model/index.ts'
 import {
   type Backend,
   type BackendHealth,
@@ -45,15 +46,8 @@ function createBackendSources(
 ): Omit<WebhookInputs, 'configurations' | 'namespaces'> {
   return {
     servedApis: sources.servedApis,
-    services: namespace => readInNamespace(sources, '', 'Service', namespace),
-    slices: namespace => readInNamespace(sources, 'discovery.k8s.io', 'EndpointSlice', namespace),
+    ...toServiceSources(sources),
     decodeCaBundle,
     now: sources.now,
   }
-}
-
-// Returns no items for an empty namespace, which `readKind` would treat as all namespaces.
-function readInNamespace(sources: Sources, apiGroup: string, kind: string, namespace: string) {
-  if (namespace === '') return { state: 'known', items: [], staleSince: null } as const
-  return sources.readKind(apiGroup, kind, { namespace })
 }

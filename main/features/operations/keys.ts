@@ -2,10 +2,9 @@ import { isDeepStrictEqual } from 'node:util'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { KeySummary } from '#shared/ipc/index.ts'
-import { podSpecOf } from '#shared/kinds/index.ts'
-import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { at, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { decodeUtf8, pluralize } from '#shared/text/index.ts'
-import { listConsumers } from './listing.ts'
+import { findConsumerPods, onlyPullsImages } from './consumers.ts'
 import { validateDataKeys } from './metadata.ts'
 import { consequenceIfAny, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { assertOperationSupported, type OperationContext, operationError, type Target } from './targets.ts'
@@ -146,25 +145,12 @@ function toBase64(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64')
 }
 
-/** Finds Pods that read a ConfigMap or Secret at container start, or through an auto-updating volume. */
-export async function findConsumerPods(
-  ctx: OperationContext,
-  targets: readonly Target[],
-): Promise<{ readonly readAtStart: readonly Target[]; readonly mounted: readonly Target[] }> {
-  const pods = await listConsumers(
-    ctx,
-    targets,
-    (pod, target) => readsAtStartup(pod, target) || mountsTarget(pod, target),
-  )
-  const readAtStart = pods.filter(pod =>
-    targets.some(target => target.ref.namespace === pod.ref.namespace && readsAtStartup(pod, target)),
-  )
-  return { readAtStart, mounted: pods.filter(pod => !readAtStart.includes(pod)) }
-}
-
 /** Describes when consuming Pods will see the change. */
 async function describeConsumers(ctx: OperationContext, targets: readonly Target[]) {
-  const { readAtStart, mounted } = await findConsumerPods(ctx, targets)
+  const pods = (await findConsumerPods(ctx, targets)).filter(pod => !onlyPullsImages(pod))
+  const { readAtStart = [], mounted = [] } = Object.groupBy(pods, ({ links }) =>
+    links.some(link => link.isReadAtStart) ? 'readAtStart' : 'mounted',
+  )
   return [
     ...consequenceIfAny(
       readAtStart,
@@ -177,39 +163,4 @@ async function describeConsumers(ctx: OperationContext, targets: readonly Target
       `Mounted volumes in ${pluralize(mounted.length, 'Pod')} will update within about a minute.`,
     ),
   ]
-}
-
-function readsAtStartup({ object }: Target, target: Target): boolean {
-  const spec = podSpecOf(object)
-  const [sourceRef, keyRef] =
-    target.kind === 'Secret' ? ['secretRef', 'secretKeyRef'] : ['configMapRef', 'configMapKeyRef']
-  const volumes = findVolumeNames(spec, target)
-  const { name } = target.ref
-  const containers = ['initContainers', 'containers'].flatMap(field => listAt(spec, field))
-  const hasSubPath = (mount: unknown): boolean =>
-    textAt(mount, 'subPath') + textAt(mount, 'subPathExpr') !== ''
-  return containers.some(
-    container =>
-      listAt(container, 'envFrom').some(source => textAt(source, sourceRef, 'name') === name) ||
-      listAt(container, 'env').some(variable => textAt(variable, 'valueFrom', keyRef, 'name') === name) ||
-      listAt(container, 'volumeMounts').some(
-        mount => volumes.includes(textAt(mount, 'name')) && hasSubPath(mount),
-      ),
-  )
-}
-
-function mountsTarget({ object }: Target, target: Target): boolean {
-  return findVolumeNames(podSpecOf(object), target).length > 0
-}
-
-function findVolumeNames(spec: unknown, { kind, ref }: Target): readonly string[] {
-  const referencesTarget = (source: unknown): boolean =>
-    kind === 'Secret'
-      ? textAt(source, 'secret', 'secretName') === ref.name || textAt(source, 'secret', 'name') === ref.name
-      : textAt(source, 'configMap', 'name') === ref.name
-  return listAt(spec, 'volumes')
-    .filter(
-      volume => referencesTarget(volume) || listAt(volume, 'projected', 'sources').some(referencesTarget),
-    )
-    .map(volume => textAt(volume, 'name'))
 }

@@ -3,15 +3,8 @@ import { missingKindState } from '#main/cluster/live/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
-import { type GroupKind, kinds } from '#shared/kinds/index.ts'
-import {
-  apiVersionOf,
-  type KubeObject,
-  listAt,
-  type ResourceInfo,
-  textAt,
-  toRef,
-} from '#shared/kube/index.ts'
+import type { GroupKind } from '#shared/kinds/index.ts'
+import { apiVersionOf, type KubeObject, type ResourceInfo, toRef } from '#shared/kube/index.ts'
 import { createConsequence } from './requests.ts'
 import type { OperationContext, Target } from './targets.ts'
 
@@ -130,33 +123,6 @@ export async function listInNamespaces(
   const list = (namespace: string) => listByGroupKind(ctx, kind, { ...options, namespace })
   return mergeListResults(await mapConcurrent(namespaces, 8, list))
 }
-
-export async function listNodePods(ctx: OperationContext, nodes: readonly Target[], metadataOnly = false) {
-  const list = ({ ref }: Target) =>
-    listByGroupKind(ctx, kinds.pod, {
-      fieldSelector: `spec.nodeName=${ref.name}`,
-      metadataOnly,
-      handlesError: true,
-    })
-  return mergeListResults(await mapConcurrent(nodes, 4, list))
-}
-
-/** Lists the Pods that use any of the targets, as determined by `uses`. */
-export async function listConsumers(
-  ctx: OperationContext,
-  targets: readonly Target[],
-  uses: (pod: Target, target: Target) => boolean,
-): Promise<readonly Target[]> {
-  const { items } = await listInNamespaces(ctx, kinds.pod, targets, { gapText: 'Use by Pods is unknown.' })
-  return items.filter(pod =>
-    targets.some(target => target.ref.namespace === pod.ref.namespace && uses(pod, target)),
-  )
-}
-
-export const usesPvc = ({ object }: Target, pvc: Target): boolean =>
-  listAt(object, 'spec', 'volumes').some(
-    volume => textAt(volume, 'persistentVolumeClaim', 'claimName') === pvc.ref.name,
-  )
 
 /** The kinds that can be listed and deleted, except Events. */
 export function getDeletableKinds({ api }: OperationContext): readonly ResourceInfo[] {

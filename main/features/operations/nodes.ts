@@ -1,8 +1,9 @@
+import { describeLoadGaps, readModel } from '#main/cluster/model/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
-import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { at, isMapping, itemsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { listNodePods } from './listing.ts'
+import { toTarget } from './listing.ts'
 import { validateMetadataChanges } from './metadata.ts'
 import { createConsequence, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { assertOperationSupported, type OperationContext, operationError, type Target } from './targets.ts'
@@ -93,6 +94,7 @@ export function applyTaintChanges(
 const valueField = ({ value }: Taint) => (value === '' ? {} : { value })
 
 const maxCheckedNodes = 50
+const podInfo = { group: '', version: 'v1', resource: 'pods', kind: 'Pod' }
 
 /** Describes the Pods that NoExecute taints will evict. These evictions ignore PDBs. */
 async function describeTaintEvictions(
@@ -102,12 +104,18 @@ async function describeTaintEvictions(
 ): Promise<readonly Consequence[]> {
   const taints = newTaints.filter(({ effect }) => effect === 'NoExecute')
   if (taints.length === 0) return []
-  const pods = await listNodePods(ctx, nodes.slice(0, maxCheckedNodes))
-  const evicted = pods.items.filter(
-    ({ object }) => !taints.every(taint => toleratesIndefinitely(object, taint)),
+  const { value: pods, status } = await readModel(ctx, ({ sources }) =>
+    nodes
+      .slice(0, maxCheckedNodes)
+      .flatMap(({ ref }) =>
+        itemsOf(sources.readKind('', 'Pod', { fieldSelector: `spec.nodeName=${ref.name}` })),
+      ),
   )
+  const evicted = pods
+    .map(pod => toTarget(podInfo, pod))
+    .filter(({ object }) => !taints.every(taint => toleratesIndefinitely(object, taint)))
   const summary = taints.map(formatTaint).join(', ')
-  const isIncomplete = !pods.isComplete || nodes.length > maxCheckedNodes
+  const isIncomplete = describeLoadGaps(status).length > 0 || nodes.length > maxCheckedNodes
   const caveat = isIncomplete ? ' Some Pods could not be checked.' : ''
   const text =
     evicted.length === 0

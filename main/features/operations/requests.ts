@@ -132,7 +132,7 @@ export function createConsequence(
 
 /** Returns no consequence if `objects` is empty. */
 export function consequenceIfAny(
-  objects: readonly Target[],
+  objects: readonly Pick<Target, 'kind' | 'ref'>[],
   severity: Consequence['severity'],
   text: string,
 ): readonly Consequence[] {

@@ -1,20 +1,13 @@
 import { getJson, resourcePath } from '#main/cluster/api/index.ts'
+import { type GraphResource, internKind } from '#main/cluster/model/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
-import {
-  at,
-  type KubeObject,
-  listAt,
-  numberAt,
-  ownValue,
-  parseApiVersion,
-  textAt,
-} from '#shared/kube/index.ts'
+import { at, listAt, numberAt, ownValue, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { listInNamespaces } from './listing.ts'
+import { askModel, findConsumers } from './consumers.ts'
 import { type JsonPatchOperation, replaceIfUnchanged } from './patches.ts'
 import {
   consequenceIfAny,
@@ -119,34 +112,18 @@ async function getAutoscalerWarnings(
   targets: readonly Target[],
   replicas: number,
 ): Promise<readonly Consequence[]> {
-  const kind = { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }
-  const { items: hpas } = await listInNamespaces(ctx, kind, targets, {
-    gapText: 'Could not check whether an HPA will change the replicas again.',
-  })
-  return targets.flatMap(target =>
-    hpas
-      .filter(({ object }) => scalesTarget(object, target))
-      .map(hpa => createConsequence('warning', describeAutoscaler(hpa, replicas), [hpa])),
-  )
-}
-
-function scalesTarget(hpa: KubeObject, { ref, kind }: Target): boolean {
-  const targetRef = at(hpa, 'spec', 'scaleTargetRef')
-  const { group } = parseApiVersion(textAt(targetRef, 'apiVersion'))
-  return (
-    hpa.metadata.namespace === ref.namespace &&
-    textAt(targetRef, 'kind') === kind &&
-    textAt(targetRef, 'name') === ref.name &&
-    group === ref.resource.group
-  )
+  const kind = internKind({ group: 'autoscaling', kind: 'HorizontalPodAutoscaler' })
+  const gapText = 'Could not check whether an HPA will change the replicas again.'
+  const hpas = await askModel(ctx, gapText, model => findConsumers(model, targets, kind))
+  return hpas.map(hpa => createConsequence('warning', describeAutoscaler(hpa.resource, replicas), [hpa]))
 }
 
 /** Source: reconcileAutoscaler in kubernetes/pkg/controller/podautoscaler/horizontal.go. */
-function describeAutoscaler({ object }: Target, replicas: number): string {
+function describeAutoscaler({ name, object }: GraphResource, replicas: number): string {
   const minReplicas = numberAt(object, 'spec', 'minReplicas') ?? 1
   const maxReplicas = numberAt(object, 'spec', 'maxReplicas') ?? minReplicas
   const owner = listAt(object, 'metadata', 'ownerReferences')[0]
-  const hpaLabel = `HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
+  const hpaLabel = `HorizontalPodAutoscaler ${name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
   if (replicas === 0 && minReplicas > 0)
     return `${hpaLabel} stops autoscaling while the workload has 0 replicas. Scale the workload up manually to resume autoscaling.`
   if (replicas < minReplicas)

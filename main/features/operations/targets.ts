@@ -10,7 +10,7 @@ export interface OperationContext {
   /** The resource type of the targets. */
   readonly info: ResourceInfo
   readonly clock: Clock
-  readonly watches: Pick<Watches, 'objects'>
+  readonly watches: Pick<Watches, 'objects' | 'share'>
   /** What a failed list left unknown, and the reason. Each entry becomes a warning. */
   readonly gaps: Map<string, string>
   /** Cancels planning. */

@@ -1,14 +1,13 @@
-import { type ApiClient, listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
+import { listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
 import { missingKindState } from '#main/cluster/live/index.ts'
+import type { ReadOptions } from '#main/cluster/model/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { type KubeObject, type ObjectRef, type Resource, type Target, toRef } from '#shared/kube/index.ts'
 
 /** The state of one run of an upgrade check. */
-export interface Check {
-  readonly api: ApiClient
-  readonly signal: AbortSignal
+export interface Check extends Required<ReadOptions> {
   /** Empty for the whole cluster. */
   readonly namespace: string
   readonly isSnapshot: boolean

@@ -10,7 +10,8 @@ import { CrdCheck } from './crds/crdCheck.ts'
 import { pendingReport } from './crds/report.ts'
 import { checkKubernetesUpgrade } from './kubernetes/kubernetesCheck.ts'
 
-interface UpgradeDependencies extends Pick<Check, 'views' | 'readReleaseObjects'> {
+interface UpgradeDependencies
+  extends Pick<Check, 'views' | 'readReleaseObjects' | 'watches' | 'clock' | 'sourcesFor'> {
   readonly contexts: OpenContexts
   readonly snapshots: Record<'has' | 'isComplete', (context: ContextId) => boolean>
   readManifests(paths: readonly string[], signal: AbortSignal): Promise<readonly ManifestFile[]>
@@ -47,14 +48,26 @@ async function startCheck(
   namespace: string,
   signal: AbortSignal,
 ): Promise<Check> {
-  const { contexts, snapshots, views, readReleaseObjects } = deps
+  const { contexts, snapshots, views, readReleaseObjects, watches, clock, sourcesFor } = deps
   const api = contexts.get(context)
   if (api.discovery.get().readAt === 0) await api.refreshDiscovery()
   const { snapshotError } = api.session.state.get()
   const incomplete = new Set(snapshotError ? [snapshotError.message] : [])
   const isSnapshot = snapshots.has(context)
   const isPartial = isSnapshot && !snapshots.isComplete(context)
-  return { api, signal, namespace, isSnapshot, isPartial, incomplete, views, readReleaseObjects }
+  return {
+    api,
+    watches,
+    clock,
+    sourcesFor,
+    signal,
+    namespace,
+    isSnapshot,
+    isPartial,
+    incomplete,
+    views,
+    readReleaseObjects,
+  }
 }
 
 function watchImpact(

@@ -9,12 +9,12 @@ import {
   getBundleState,
 } from '#shared/admission/model/certificates.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { selectorMatches } from '#shared/admission/model/selectors.ts'
 import { serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { Labels } from '#shared/kube/index.ts'
+import { blocksPodWhenDown } from './blocksPod.ts'
 import type { CallPath, ServicePath } from './callPath.ts'
-import { requestDeadlineSeconds, type SlowChain, webhookMatches } from './chains.ts'
+import { requestDeadlineSeconds, type SlowChain } from './chains.ts'
 
 /** An admission webhook, or another backend that the API server calls the same way. */
 export interface WebhookTarget
@@ -215,19 +215,8 @@ export function checkDeadlock(
   getLabels: (namespace: string) => Labels | null,
 ): EntryFinding | null {
   const service = serviceOf(webhook)
-  if (service === null || path.service === null || webhook.failurePolicy.value === 'Ignore') return null
-  const podCreateRequest = {
-    operation: 'CREATE',
-    group: '',
-    version: 'v1',
-    resource: 'pods',
-    subresource: '',
-    namespaced: true,
-  }
-  if (!webhookMatches(webhook, podCreateRequest)) return null
-  const labels = getLabels(service.namespace)
-  if (labels === null || selectorMatches(webhook.namespaceSelector, labels) !== true) return null
-  if (selectorMatches(webhook.objectSelector, path.service.podLabels) !== true) return null
+  if (service === null || path.service === null) return null
+  if (!blocksPodWhenDown(webhook, path.service.podLabels, getLabels(service.namespace))) return null
   const conditionNote = webhook.matchConditions.length > 0 ? ', unless a match condition excludes them' : ''
   const isDown =
     path.service.slicesState === 'missing' ||

@@ -1,6 +1,8 @@
 import { mainOwner } from '#shared/kinds/index.ts'
 import { at, listAt, type Target, textAt } from '#shared/kube/index.ts'
 
+export const mirrorAnnotation = 'kubernetes.io/config.mirror'
+
 export type SkipReason = 'daemonSet' | 'mirror' | 'unmanaged' | 'emptyDir'
 
 export interface DrainFilterOptions {
@@ -13,7 +15,7 @@ export interface DrainFilterOptions {
  * kubectl, pkg/drain/filters.go.
  */
 export function getSkipReason({ object }: Target, options: DrainFilterOptions): SkipReason | null {
-  if (object.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) return 'mirror'
+  if (object.metadata.annotations?.[mirrorAnnotation] !== undefined) return 'mirror'
   const owner = mainOwner(object)
   const isManaged = owner?.isController === true
   const isFinished = ['Succeeded', 'Failed'].includes(textAt(object, 'status', 'phase'))

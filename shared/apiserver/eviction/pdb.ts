@@ -29,7 +29,7 @@ export type EvictionVerdict =
   | { readonly type: 'unsatisfiable'; readonly text: string; readonly pdbs: readonly Target[] }
 
 /** In policy/v1, an empty selector matches all Pods and a null selector matches none. */
-function findMatchingPdbs(pod: Target, pdbs: readonly Target[]): readonly Target[] {
+export function findMatchingPdbs(pod: Target, pdbs: readonly Target[]): readonly Target[] {
   return pdbs.filter(({ ref, object }) => {
     const selector = at(object, 'spec', 'selector')
     if (ref.namespace !== pod.ref.namespace || typeof selector !== 'object' || selector === null) return false

@@ -17,12 +17,21 @@ export async function addSelfBlockingWebhook(server: string): Promise<void> {
     metadata: { name },
     spec: { ports },
   })
+  const ownerReferences = [
+    { apiVersion: 'example.com/v1', kind: 'Operator', name, uid: name, controller: true },
+  ]
+  await create(`${server}/api/v1/namespaces/default/pods`, {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, ownerReferences },
+    spec: { containers: [{ name, image: 'registry.example.com/hook:1' }] },
+  })
   await create(`${server}/apis/discovery.k8s.io/v1/namespaces/default/endpointslices`, {
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
     metadata: { name, labels: { 'kubernetes.io/service-name': name } },
     addressType: 'IPv4',
-    endpoints: [{ addresses: ['192.0.2.1'], conditions: { ready: true } }],
+    endpoints: [{ addresses: ['192.0.2.1'], conditions: { ready: true }, targetRef: { kind: 'Pod', name } }],
     ports,
   })
   const url = `${server}/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations`

@@ -77,9 +77,9 @@ function createGroup(outage: Outage, affected: readonly LinkedObject[] = []): Ca
 /** Orders causes by time, then name, so that a group's representative cause is deterministic. */
 function isEarlier(a: Cause, b: Cause): boolean {
   const order = (a.since || Number.MAX_VALUE) - (b.since || Number.MAX_VALUE)
-  return order === 0
-    ? `${a.responsibleObject.name} ${a.title}` < `${b.responsibleObject.name} ${b.title}`
-    : order < 0
+  const keyOf = ({ responsibleObject, title, detail }: Cause): string =>
+    `${responsibleObject.name} ${title} ${idOfObject(responsibleObject)} ${detail}`
+  return order === 0 ? keyOf(a) < keyOf(b) : order < 0
 }
 
 function bySeverity(a: CauseGroup, b: CauseGroup): number {

@@ -8,10 +8,11 @@ import {
   type Kind,
   type Labels,
   linkByName,
+  namespaceKind,
   podKind,
 } from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { isBuiltInGroup, kinds, labelMapSelectorAt } from '#shared/kinds/index.ts'
+import { isBuiltInGroup, labelMapSelectorAt } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,
   at,
@@ -29,7 +30,6 @@ import { toWorkloadInfo } from '#shared/network/workloads.ts'
 import { createExplanation, type Explanation } from './causes.ts'
 
 const nameLabel = 'app.kubernetes.io/name'
-const namespaceKind = internKind(kinds.namespace)
 /** Default name labels of ingress controllers that proxy traffic through their own Pods. */
 const ingressControllers: ReadonlyMap<string, string> = new Map([
   ['k8s.io/ingress-nginx', 'ingress-nginx'],

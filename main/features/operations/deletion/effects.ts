@@ -1,19 +1,12 @@
+import { describeLoadGaps, podKind, readModel } from '#main/cluster/model/index.ts'
 import { evaluateEviction } from '#shared/apiserver/eviction/pdb.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { at, listAt, pluralOf, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { findConsumerPods, findConsumers, onlyPullsImages } from '../consumers.ts'
 import { loadPdbs } from '../drain/loadPdbs.ts'
-import { findConsumerPods } from '../keys.ts'
-import {
-  getDeletableKinds,
-  type ListResult,
-  listByGroupKind,
-  listConsumers,
-  listKind,
-  listNodePods,
-  usesPvc,
-} from '../listing.ts'
+import { getDeletableKinds, type ListResult, listByGroupKind, listKind } from '../listing.ts'
 import { consequenceIfAny, createConsequence, warningIf } from '../requests.ts'
 import { kindKey, type OperationContext, type Target } from '../targets.ts'
 
@@ -78,7 +71,10 @@ export async function getDependentEffects(
 }
 
 /** Warns if a list failed, so that the failure is not mistaken for an empty result. */
-function warnIfUnreadable({ listError: error }: ListResult, text: string): readonly Consequence[] {
+function warnIfUnreadable(
+  { listError: error }: Pick<ListResult, 'listError'>,
+  text: string,
+): readonly Consequence[] {
   return error ? [createConsequence('danger', `${text} Could not list the affected objects: ${error}`)] : []
 }
 
@@ -190,7 +186,7 @@ async function describeDataLoss(
 }
 
 const pvcEffects: EffectFn = async (ctx, targets) => {
-  const consumers = await listConsumers(ctx, targets, usesPvc)
+  const consumers = await findConsumerPods(ctx, targets)
   return [
     ...(await describeDataLoss(ctx, targets)),
     ...consequenceIfAny(
@@ -219,15 +215,15 @@ const volumeEffects: EffectFn = async (_ctx, targets) => {
 }
 
 const nodeEffects: EffectFn = async (ctx, targets) => {
-  const listing = await listNodePods(ctx, targets, true)
-  const pods = listing.items
+  const { value: pods, status } = await readModel(ctx, model => findConsumers(model, targets, podKind))
+  const [listError = null] = describeLoadGaps(status)
   return [
     createConsequence(
       'warning',
       'Only the Node object is deleted. The machine keeps running, and its kubelet may register it again.',
       targets,
     ),
-    ...warnIfUnreadable(listing, 'Pods on the node will be deleted, ignoring PodDisruptionBudgets.'),
+    ...warnIfUnreadable({ listError }, 'Pods on the node will be deleted, ignoring PodDisruptionBudgets.'),
     ...consequenceIfAny(
       pods,
       'danger',
@@ -256,9 +252,7 @@ const serviceEffects: EffectFn = async (_ctx, targets) => {
 }
 
 const serviceAccountEffects: EffectFn = async (ctx, targets) => {
-  const usesServiceAccount = ({ object }: Target, serviceAccount: Target): boolean =>
-    (textAt(object, 'spec', 'serviceAccountName') || 'default') === serviceAccount.ref.name
-  const consumers = await listConsumers(ctx, targets, usesServiceAccount)
+  const consumers = await findConsumerPods(ctx, targets)
   const text = `This ServiceAccount is used by ${pluralize(consumers.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`
   return consequenceIfAny(consumers, 'danger', text)
 }
@@ -314,10 +308,12 @@ const podEffects: EffectFn = async (ctx, targets) => {
 }
 
 const configEffects: EffectFn = async (ctx, targets) => {
-  const { readAtStart, mounted } = await findConsumerPods(ctx, targets)
-  const pods = [...readAtStart, ...mounted]
+  const consumers = await findConsumerPods(ctx, targets)
+  const pods = consumers.filter(pod => !onlyPullsImages(pod))
+  const pullers = consumers.filter(onlyPullsImages)
+  const pullText = `This Secret is an image pull Secret of ${pluralize(pullers.length, 'Pod')}. After the deletion, pulls of their private images may fail.`
   const text = `This object is used by ${pluralize(pods.length, 'Pod')}. After the deletion, their containers keep running but cannot restart, unless the Pod spec marks the reference as optional.`
-  return consequenceIfAny(pods, 'danger', text)
+  return [...consequenceIfAny(pods, 'danger', text), ...consequenceIfAny(pullers, 'warning', pullText)]
 }
 
 const apiServiceEffects: EffectFn = async ({ api }, targets) => {

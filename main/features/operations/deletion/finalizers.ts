@@ -1,9 +1,10 @@
+import { byId, type GraphResource, internKind, refOf } from '#main/cluster/model/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
-import { at, formatAge, numberAt, ownersAt, readOwnership, textAt } from '#shared/kube/index.ts'
-import { listByGroupKind } from '../listing.ts'
+import { formatAge, ownersAt, readOwnership, textAt } from '#shared/kube/index.ts'
+import { askModel } from '../consumers.ts'
 import type { OperationContext, Target } from '../targets.ts'
 import { type ControllerHealthCheck, findKnownFinalizer, type KnownFinalizer } from './knownFinalizers.ts'
 
@@ -22,7 +23,7 @@ const staleLeaseMs = 60_000
 export class FinalizerInspector {
   readonly #ctx: OperationContext
   readonly #leases = new Map<string, Promise<Liveness>>()
-  #workloads: Promise<readonly Target[]> | null = null
+  #workloads: Promise<readonly GraphResource[]> | null = null
 
   constructor(ctx: OperationContext) {
     this.#ctx = ctx
@@ -84,41 +85,31 @@ export class FinalizerInspector {
   async #guessController(keywords: readonly string[]): Promise<Liveness> {
     this.#workloads ??= this.#readWorkloads()
     const workloads = await this.#workloads
-    const matches = workloads.filter(({ ref }) => keywords.some(keyword => ref.name.includes(keyword)))
+    const matches = workloads.filter(({ name }) => keywords.some(keyword => name.includes(keyword)))
     if (matches.length === 0) return { state: 'controller not found', isOwnerRunning: null }
     const isReady = matches.some(hasReadyReplicas)
     const descriptions = matches
       .slice(0, 3)
-      .map(workload => `${formatObjectName(workload.kind, workload.ref)} (${formatReadiness(workload)})`)
+      .map(
+        workload => `${formatObjectName(workload.kind.kind, refOf(workload))} (${formatReadiness(workload)})`,
+      )
     const suffix = matches.length > 3 ? ` and ${matches.length - 3} more` : ''
     return { state: `possible controller: ${descriptions.join(', ')}${suffix}`, isOwnerRunning: isReady }
   }
 
-  async #readWorkloads(): Promise<readonly Target[]> {
-    const lists = await Promise.all(
-      longRunningWorkloads.map(kind =>
-        listByGroupKind(this.#ctx, kind, {
-          gapText: 'Could not look for the controllers of the finalizers.',
-        }),
-      ),
+  #readWorkloads(): Promise<readonly GraphResource[]> {
+    return askModel(this.#ctx, 'Could not look for the controllers of the finalizers.', model =>
+      longRunningWorkloads.flatMap(kind => model.list(internKind(kind), '').resources.toSorted(byId)),
     )
-    return lists.flatMap(({ items }) => items)
   }
 }
 
 type Liveness = Pick<FinalizerStatus, 'state' | 'isOwnerRunning'>
 const unknownLiveness: Liveness = { state: 'controller status unknown', isOwnerRunning: null }
 
-const desiredReplicas = ({ object }: Target): number =>
-  numberAt(object, 'status', 'desiredNumberScheduled') ?? numberAt(object, 'spec', 'replicas') ?? 1
-const readyReplicas = ({ object }: Target): number =>
-  numberAt(object, 'status', 'numberReady') ?? numberAt(object, 'status', 'readyReplicas') ?? 0
-
-const hasReadyReplicas = (target: Target): boolean => readyReplicas(target) > 0
-const formatReadiness = (target: Target): string =>
-  at(target.object, 'status') === undefined
-    ? 'state unknown'
-    : `${readyReplicas(target)} of ${desiredReplicas(target)} ready`
+const hasReadyReplicas = ({ health }: GraphResource): boolean => Number.parseInt(health.ready, 10) > 0
+const formatReadiness = ({ health }: GraphResource): string =>
+  health.ready === '' ? 'state unknown' : `${health.ready.replace('/', ' of ')} ready`
 
 /** Name segments too generic to identify a controller. */
 const genericSegments = new Set([

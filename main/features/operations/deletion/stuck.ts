@@ -4,14 +4,8 @@ import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import { findCondition, formatAge, listAt, numberAt, ownValue, textAt, toRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import {
-  describeGaps,
-  getDeletableKinds,
-  listByGroupKind,
-  listConsumers,
-  listKind,
-  usesPvc,
-} from '../listing.ts'
+import { findConsumerPods } from '../consumers.ts'
+import { describeGaps, getDeletableKinds, listByGroupKind, listKind } from '../listing.ts'
 import { consequenceIfAny, createConsequence } from '../requests.ts'
 import { kindKey, type OperationContext, type Target } from '../targets.ts'
 import { findDependents } from './dependents.ts'
@@ -138,7 +132,7 @@ async function findPodBlockers(
 }
 
 async function findPvcBlockers(ctx: OperationContext, pvc: Target): Promise<readonly Consequence[]> {
-  const consumers = await listConsumers(ctx, [pvc], usesPvc)
+  const consumers = await findConsumerPods(ctx, [pvc])
   const text = `The PVC is still used by ${pluralize(consumers.length, 'Pod')}. It will be deleted when no Pod uses it.`
   return consequenceIfAny(consumers, 'warning', text)
 }

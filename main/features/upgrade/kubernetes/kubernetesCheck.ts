@@ -5,7 +5,7 @@ import { newestMinor, parseMinorVersion, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { readRuleSets } from '../admissionRules.ts'
 import { type Check, linkTo, listKind } from '../check.ts'
-import { checkDisruptionBudgets, checkDrainAdmission } from './drains.ts'
+import { checkDrains } from './drains.ts'
 import { checkObjects, checkReleases, checkRules } from './removedApis.ts'
 import { checkRequests } from './requests.ts'
 
@@ -31,8 +31,7 @@ export async function checkKubernetesUpgrade(check: Check, target: string): Prom
     checkRules(ruleSets, removals, to),
     checkRequests(check, removals),
     checkSkew(check, from, to),
-    checkDisruptionBudgets(check),
-    checkDrainAdmission(check, ruleSets),
+    checkDrains(check, ruleSets),
     checkObjects(check, removals),
   ])
     for await (const issue of source) issues.push(issue)

@@ -1,0 +1,71 @@
+/** Builds a cluster model from plain objects, without a server. */
+import { Diagnosis } from '#main/cluster/diagnosis/index.ts'
+import { listProblems } from '#main/cluster/diagnosis/rules/problems.ts'
+import type { Sources } from '#main/cluster/live/index.ts'
+import { toGraphResource } from '#main/cluster/model/graphResource.ts'
+import { ClusterModel, IndexedGraph } from '#main/cluster/model/index.ts'
+import { getBuiltInResources } from '#main/offline/simulator/catalog/builtIn.ts'
+import { runSteps } from '#shared/async/index.ts'
+import { type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
+
+const resources = getBuiltInResources()
+const apis = {
+  findKind: (group: string, kind: string) =>
+    resources.find(info => info.preferred && info.group === group && info.kind === kind) ?? null,
+}
+const now = Date.parse('2026-01-02T00:00:00Z')
+
+export function summarize(object: KubeObject) {
+  const info = apis.findKind(parseApiVersion(object.apiVersion).group, object.kind)
+  const resource = info && toGraphResource(apis, info, object)
+  if (resource === null) throw new Error(`Cannot summarize ${object.kind} ${object.metadata.name}`)
+  return resource
+}
+
+interface ModelOptions {
+  /** Kinds that are not loaded. */
+  readonly hidden?: Readonly<Record<string, 'loading' | 'unreadable'>>
+  /** Collects the kinds that were asked for. */
+  readonly required?: Set<string>
+  readonly graph?: IndexedGraph
+  readonly scope?: ClusterModel['scope']
+}
+
+export function createModel(
+  objects: readonly KubeObject[],
+  { hidden = {}, required, graph = new IndexedGraph(), scope = null }: ModelOptions = {},
+) {
+  for (const resource of objects.filter(({ kind }) => !hidden[kind]).map(summarize))
+    graph.set(resource.id, resource)
+  const require = ({ group, kind }: { group: string; kind: string }) => {
+    required?.add(kind)
+    return hidden[kind] ?? (apis.findKind(group, kind) ? 'known' : 'notServed')
+  }
+  const readKind: Sources['readKind'] = (group, kind, { namespace, labelSelector, fieldSelector } = {}) => {
+    if (labelSelector || fieldSelector) throw new Error('This model does not evaluate selectors')
+    const state = require({ group, kind })
+    if (state === 'unreadable') return { state, error: { kind: 'denied', message: `${kind} is forbidden.` } }
+    const items = objects.filter(
+      item => item.kind === kind && (!namespace || item.metadata.namespace === namespace),
+    )
+    return state === 'known' ? { state, items, staleSince: null } : { state }
+  }
+  return new ClusterModel({
+    apis,
+    graph,
+    scope,
+    sources: {
+      servedApis: { resources, failedGroups: new Set() },
+      now,
+      readKind,
+      read: query => readKind(query.info.group, query.info.kind, query),
+    },
+    requirements: { require, isLoaded: ({ kind }) => !hidden[kind], findOwnedKinds: () => [] },
+  })
+}
+
+export function diagnose(model: ClusterModel, candidates?: Diagnosis['candidates']) {
+  const evidence = { reports: [], trace: () => undefined }
+  const diagnosis = new Diagnosis({ model, evidence, now, ...(candidates && { candidates }) })
+  return { diagnosis, ...runSteps(listProblems(diagnosis, diagnosis.candidates, true)) }
+}
