@@ -25,6 +25,7 @@ const withoutColor = {
   spec: { size: 1, color: 'red' },
 }
 const renamed = { hasWebhook: true, versions: { ...withoutColor.versions, v1: { replicas: integer } } }
+const extraApps: WriteHarness[] = []
 let app: WriteHarness
 let server: GadgetServer
 
@@ -33,7 +34,7 @@ beforeAll(async () => {
   server = await startGadgetServer(sharedCluster())
 })
 afterAll(async () => {
-  await app.stop()
+  await Promise.all([app, ...extraApps].map(harness => harness.stop()))
   server.stop()
 })
 
@@ -262,7 +263,10 @@ describe.concurrent('data loss', () => {
     // One case has more objects than the review shows diffs for.
     const lastIndex = name === 'spec' ? 25 : 1
     const gadgets = await server.create(`mutated-${name}`, { count: lastIndex + 1 })
-    const plannedEarlier = await plan(gadgets)
+    // An engine keeps only its latest plans, and the concurrent tests create many.
+    const otherApp = await startWriteHarness(sharedCluster().kubeconfig)
+    extraApps.push(otherApp)
+    const plannedEarlier = await plan(gadgets, {}, otherApp)
     const metadata = { labels: { tier: 'gold' }, finalizers: ['example.com/keep'] }
     await gadgets.patch('v1', gadgetName(lastIndex), 'editor', { metadata })
     const rule = { ...createRule(['*'], gadgets.group), operations: ['UPDATE'] }
@@ -284,7 +288,7 @@ describe.concurrent('data loss', () => {
       noticesOf(await plan(gadgets)).includes(`Admission ${message}`),
     )
     await execute(await plan(gadgets))
-    expect(reasonsOf(await execute(plannedEarlier))).toContain('LossyRewrite')
+    expect(reasonsOf(await execute(plannedEarlier, otherApp))).toContain('LossyRewrite')
     expect(await readContent(gadgets)).toEqual(before)
     expect(await gadgets.versions()).toEqual(untouched)
     const acceptedForLast = await plan(gadgets, { allowLoss: true })
