@@ -3,6 +3,7 @@ import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({
   operationsDeletion: () => import('./operationsDeletion.suite.ts'),
+  consumers: () => import('./consumers.suite.ts'),
   operations: () => import('./operations.suite.ts'),
   retire: () => import('./retire/retire.suite.ts'),
 })

@@ -151,7 +151,7 @@ it('names exactly the webhooks that do not come back', async () => {
       ...service,
       nodes: Array.from({ length: pick(1, 1, 2) }, () => pick(nodes[0]!, ...nodes)),
       admits: services.filter(() => random() < 0.4).map(({ namespace }) => namespace),
-      fields: pick({}, {}, {}, tier('Exists'), tier('DoesNotExist')),
+      fields: pick<object>({}, {}, {}, tier('Exists'), tier('DoesNotExist')),
     }))
     await install(hooks)
     const predicted = (await predict()).map(({ object }) => object.name)

@@ -3,7 +3,7 @@ import { getSkipReason } from '#shared/apiserver/eviction/filters.ts'
 import { evaluateEviction, type PdbState } from '#shared/apiserver/eviction/pdb.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import { namespaceOf } from '#shared/kinds/lookup.ts'
+import { namespaceOf } from '#shared/kinds/index.ts'
 import { getListError, itemsOf, type Target, toRef } from '#shared/kube/index.ts'
 import { idOfObject } from './causes.ts'
 
