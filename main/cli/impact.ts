@@ -1,5 +1,5 @@
 import { waitForSettled } from '#main/cluster/live/index.ts'
-import { type CrdReport, type Impact, type ImpactEffect, isCrdUpdate, type Plan } from '#shared/ipc/index.ts'
+import { type Impact, type ImpactEffect, isCrdUpdate, type Plan } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { OpenedSource } from './session.ts'
 import { oneLine } from './terminal.ts'
@@ -9,7 +9,6 @@ const timeoutMs = 20_000
 const noticeAfterMs = 2000
 const maxCauses = 3
 const maxCrdLines = 10
-const prefixByTone = { bad: 'danger', warning: 'warning', unknown: 'note', good: 'note' } as const
 const prefixBySeverity = { danger: 'danger', warning: 'warning', unknown: 'note', info: 'note' } as const
 
 const isSettled = ({ state }: Impact): boolean => state === 'done' || state === 'none'
@@ -39,7 +38,6 @@ export async function printImpact({ engine, signal }: OpenedSource, plan: Plan):
 
 function formatImpact(impact: Impact): readonly string[] {
   const lines = impact.effects.flatMap(formatEffect)
-  if (impact.crds?.isDone) lines.unshift(...formatCrdReport(impact.crds))
   const [gap, ...otherGaps] = impact.gaps
   if (gap !== undefined) {
     const suffix = otherGaps.length > 0 ? ` (and ${pluralize(otherGaps.length, 'more reason')})` : ''
@@ -50,20 +48,17 @@ function formatImpact(impact: Impact): readonly string[] {
   return lines.map(oneLine)
 }
 
-function formatCrdReport(report: CrdReport): readonly string[] {
+function formatEffect(effect: ImpactEffect): readonly string[] {
+  const { severity, headline, detail } = effect
+  const lines = detail === undefined ? formatCauses(effect) : formatCrdDetails(detail, maxCrdLines)
   return [
-    `${prefixByTone[report.tone]}: ${report.headline}`,
-    ...formatCrdDetails(report, maxCrdLines).flatMap(line => (line === '' ? [] : `  ${line}`)),
-    ...report.incomplete.map(message => `note: The impact check is incomplete. ${message}`),
+    `${prefixBySeverity[severity]}: ${headline}`,
+    ...lines.flatMap(line => (line === '' ? [] : `  ${line}`)),
   ]
 }
 
-function formatEffect({ severity, headline, causes, omittedCauses }: ImpactEffect): readonly string[] {
-  const causeLines = causes.slice(0, maxCauses).map(({ source, message }) => `  ${source}: ${message}`)
-  const omitted = causes.length + omittedCauses - causeLines.length
-  return [
-    `${prefixBySeverity[severity]}: ${headline}`,
-    ...causeLines,
-    ...(omitted > 0 ? [`  and ${omitted} more`] : []),
-  ]
+function formatCauses({ causes, omittedCauses }: ImpactEffect): readonly string[] {
+  const lines = causes.slice(0, maxCauses).map(({ source, message }) => `${source}: ${message}`)
+  const omitted = causes.length + omittedCauses - lines.length
+  return omitted > 0 ? [...lines, `and ${omitted} more`] : lines
 }

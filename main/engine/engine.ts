@@ -3,7 +3,7 @@ import { type Contexts, contextHandlers, resourceHandlers } from '#main/cluster/
 import { createProblemHandlers } from '#main/cluster/diagnosis/index.ts'
 import { type Kubeconfig, tokenUpdatesSettled } from '#main/cluster/kubeconfig/index.ts'
 import { namespaceHandlers } from '#main/cluster/watch/index.ts'
-import { createAccessHandlers, watchAccessImpact } from '#main/features/access/index.ts'
+import { createAccessHandlers, createAccessImpact } from '#main/features/access/index.ts'
 import {
   assertDryRunSupported,
   createAdmission,
@@ -25,7 +25,7 @@ import { createExplorerHandlers } from '#main/features/explorer/handlers.ts'
 import { createForwards, type Forwards } from '#main/features/forwards/index.ts'
 import { createHelm, type Helm } from '#main/features/helm/index.ts'
 import { createLogs } from '#main/features/logs/handlers.ts'
-import { createNetworkHandlers, watchNetworkImpact } from '#main/features/network/index.ts'
+import { createNetworkHandlers, createNetworkImpact } from '#main/features/network/index.ts'
 import { createOperationHandlers } from '#main/features/operations/handlers.ts'
 import { createOverview } from '#main/features/overview/index.ts'
 import { createPromotionHandlers } from '#main/features/promotion/index.ts'
@@ -41,7 +41,6 @@ import { createUpgrade, type Upgrade } from '#main/features/upgrade/index.ts'
 import { createUsage } from '#main/features/usage/index.ts'
 import { createWrites } from '#main/features/writes/create.ts'
 import { createImpactHandlers } from '#main/features/writes/impact.ts'
-import { withPlanNamespaces } from '#main/features/writes/planSources.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { snapshotHandlers } from '#main/offline/snapshot/files/handlers.ts'
 import type { BundleContext } from '#main/platform/diagnostics/bundleContent.ts'
@@ -50,7 +49,6 @@ import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
 import type { EngineHandlers, Settings } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import { createErrorLogger, createServices, type EngineOptions, type Services } from './services.ts'
 
 export type { EngineOptions }
@@ -217,15 +215,11 @@ function createMultiClusterHandlers(
 
 /** Predicts what planned writes would do to the rest of the cluster. */
 function createPlanImpactHandlers(deps: Services, writes: Writes, upgrade: Upgrade) {
-  const getPlanDeps = (planned: PlannedChanges): typeof deps => ({
-    ...deps,
-    sourcesFor: (context, sources) => deps.sourcesFor(context, withPlanNamespaces(sources, planned)),
-  })
-  return createImpactHandlers(writes, [
+  return createImpactHandlers(deps, writes, [
     upgrade.watchImpact,
     createAdmissionImpact(deps),
-    (planned, notify) => watchAccessImpact(getPlanDeps(planned), planned, notify),
-    (planned, notify) => watchNetworkImpact(getPlanDeps(planned), planned, notify),
+    createAccessImpact(deps),
+    createNetworkImpact(deps),
   ])
 }
 

@@ -27,6 +27,8 @@ export interface ImpactEffect {
   /** Sorted by `count`, highest first. */
   readonly causes: readonly ImpactCause[]
   readonly omittedCauses: number
+  /** A full report, which a view can show instead of `causes`. It adds nothing to the verdict. */
+  readonly detail?: CrdReport
 }
 
 /** The predicted impact of a planned change on the rest of the cluster. */
@@ -41,8 +43,6 @@ export interface Impact {
   /** Checks that could not run. If there are any, empty `effects` does not mean the change is safe. */
   readonly gaps: readonly string[]
   readonly assumptions: readonly string[]
-  /** Set if the change updates CRDs. It has its own verdict, which `effects` and `gaps` do not repeat. */
-  readonly crds?: CrdReport | undefined
 }
 
 export const impact = {

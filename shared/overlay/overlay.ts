@@ -7,6 +7,11 @@ export interface ObjectChange {
   readonly after: KubeObject | null
 }
 
+export interface OverlayOptions {
+  /** Turns an unreadable list into a partial list of the planned objects, so that they can still be checked. */
+  readonly keepPlanned?: boolean
+}
+
 interface KindEntry {
   /** By `namespace/name`. */
   readonly changes: Map<string, ObjectChange>
@@ -18,6 +23,7 @@ interface KindEntry {
 const loading: ObjectListState = { state: 'loading' }
 const notServed: ObjectListState = { state: 'notServed' }
 
+const kindKeyOf = ({ apiVersion, kind }: KubeObject): string => `${parseApiVersion(apiVersion).group}/${kind}`
 const keyOf = ({ metadata }: KubeObject): string => `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`
 
 /** Planned changes, indexed by kind. Objects keep the API version in which they were planned. */
@@ -40,7 +46,7 @@ export class Overlay {
   add(change: ObjectChange): void {
     const object = change.after ?? change.before
     if (object === null) return
-    const kindKey = `${parseApiVersion(object.apiVersion).group}/${object.kind}`
+    const kindKey = kindKeyOf(object)
     // Each object with only a `generateName` is a different object.
     const key = object.metadata?.name ? keyOf(object) : String(this.#byObject.size)
     const entry: KindEntry = this.#byKind.get(kindKey) ?? { changes: new Map(), results: new WeakMap() }
@@ -58,10 +64,11 @@ export class Overlay {
    * unreadable or partial list stays so, unless the query names a changed object. A kind that is not served
    * counts as empty, because its CRD may be planned too.
    */
-  apply(list: ObjectListState, query: OverlayQuery): ObjectListState {
+  apply(list: ObjectListState, query: OverlayQuery, { keepPlanned }: OverlayOptions = {}): ObjectListState {
     const entry = this.#byKind.get(`${query.group}/${query.kind}`)
     if (entry === undefined) return list
-    const base = list.state === 'known' ? list : list.state === 'notServed' ? notServed : loading
+    const isMergeable = list.state === 'known' || (list.state === 'unreadable' && keepPlanned)
+    const base = isMergeable ? list : list.state === 'notServed' ? notServed : loading
     const results = entry.results.get(base) ?? new Map<string, ObjectListState | null>()
     entry.results.set(base, results)
     const key = [query.namespace, query.name, query.labelSelector, query.fieldSelector].join('\n')
@@ -70,6 +77,14 @@ export class Overlay {
       results.set(key, parsed && mergeList(base, entry.changes, parsed))
     }
     return results.get(key) ?? list
+  }
+
+  /** Returns objects of any kinds as they are on one side of the changes, even if `objects` lacks a changed one. */
+  getObjects(objects: readonly KubeObject[], side: keyof ObjectChange): readonly KubeObject[] {
+    return [
+      ...objects.filter(object => !this.#byKind.get(kindKeyOf(object))?.changes.has(keyOf(object))),
+      ...this.changes.flatMap(change => change[side] ?? []),
+    ]
   }
 }
 
@@ -88,5 +103,7 @@ function mergeList(
   const unchanged = itemsOf(list).filter(object => !changes.has(keyOf(object)))
   const planned = select([...changes.values()])
   if (planned.length === 0 && unchanged.length === itemsOf(list).length) return null
+  if (list.state === 'unreadable')
+    return { state: 'known', staleSince: null, items: planned, partialError: list.error }
   return { staleSince: null, ...list, state: 'known', items: [...unchanged, ...planned] }
 }

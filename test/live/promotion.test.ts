@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse, parseAllDocuments, stringify } from 'yaml'
 import { waitForSettled } from '#main/cluster/live/index.ts'
-import type { Draft, Impact, Plan } from '#shared/ipc/index.ts'
+import type { AffectedObject, Draft, Impact, Plan } from '#shared/ipc/index.ts'
 import { at, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { seededRandom } from '../support/random.ts'
@@ -276,10 +276,12 @@ it('predicts the objects that seeded CRDs break', async () => {
   )
   await target.kubectl(['wait', '--for=condition=Established', 'crd', '--all'])
   await apply(target, widgets)
-  const affected: NonNullable<Impact['crds']>['objects'][number][] = []
+  const affected: AffectedObject[] = []
   for (const { newer } of cases) {
     const draft = await openDraft(crdRef(newer.metadata.name))
-    affected.push(...((await getImpact(await planDraft(draft))).crds?.objects ?? []))
+    affected.push(
+      ...(await getImpact(await planDraft(draft))).effects.flatMap(({ detail }) => detail?.objects ?? []),
+    )
     await applyDraft(draft)
   }
   const namesWith = (effect: string): readonly string[] =>

@@ -1,11 +1,11 @@
 import { resourceKey } from '#shared/kube/index.ts'
-import { addCrdResources, getCrdResources, type Overlay } from '#shared/overlay/index.ts'
+import { addCrdResources, getCrdResources, type Overlay, type OverlayOptions } from '#shared/overlay/index.ts'
 import { mapSources, type Sources } from './sources.ts'
 
 /** Returns the sources as they would be after the overlay's changes. Overlays can be stacked. */
-export function withOverlay(sources: Sources, overlay: Overlay): Sources {
+export function withOverlay(sources: Sources, overlay: Overlay, options?: OverlayOptions): Sources {
   return mapSources(withPlannedKinds(sources, overlay), (list, { group, kind }, query) =>
-    overlay.apply(list, { ...query, group, kind }),
+    overlay.apply(list, { ...query, group, kind }, options),
   )
 }
 

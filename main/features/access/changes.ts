@@ -1,7 +1,7 @@
 import { createCause, createEffect, maxCauses } from '#main/features/writes/effects.ts'
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
 import { createPermissionDiffer, diffPermissions, TooManyPermissionsError } from '#shared/rbac/changes.ts'
 import { AccessModel, type Binding } from '#shared/rbac/model.ts'
 import { expandPermissions, toScopedRules } from '#shared/rbac/permissions.ts'
@@ -11,8 +11,6 @@ import { pluralize } from '#shared/text/index.ts'
 import { getEscalationEffect } from './escalationEffect.ts'
 import { malformedMessages, rbacGroup } from './inputs.ts'
 import { getUnknownRoleEffects } from './unknownRoles.ts'
-
-type Change = PlannedChanges['changes'][number]
 
 const maxResources = 8
 const maxNamespaces = 8
@@ -29,22 +27,23 @@ const labelOf = (object: KubeObject): string =>
  */
 export function computeAccessEffects(
   stored: readonly KubeObject[],
-  changes: readonly Change[],
+  changes: readonly ObjectChange[],
   currentUser: Subject | null,
   unreadableKinds: readonly string[] = [],
 ): { readonly effects: readonly ImpactEffect[]; readonly gaps: readonly string[] } {
   const changedLabels = new Set(changes.flatMap(({ before, after }) => before ?? after ?? []).map(labelOf))
-  const unchanged = stored.filter(object => !changedLabels.has(labelOf(object)))
-  const getObjects = (side: keyof Change) => [...unchanged, ...changes.flatMap(change => change[side] ?? [])]
-  const before = new AccessModel(getObjects('before'), true)
+  const overlay = new Overlay(changes)
+  const before = new AccessModel(overlay.getObjects(stored, 'before'), true)
   // Clear the stored aggregated rules, so that they are recomputed from the remaining source roles.
   const aggregatedRoles = new Set(
     before.bindings.flatMap(({ role, rules }) => (rules?.[0]?.aggregatedFrom ? rbacLabel(role) : [])),
   )
   const after = new AccessModel(
-    getObjects('after').map(object =>
-      object.aggregationRule && aggregatedRoles.has(labelOf(object)) ? { ...object, rules: [] } : object,
-    ),
+    overlay
+      .getObjects(stored, 'after')
+      .map(object =>
+        object.aggregationRule && aggregatedRoles.has(labelOf(object)) ? { ...object, rules: [] } : object,
+      ),
     true,
   )
   const gaps = malformedMessages(after)
@@ -79,7 +78,7 @@ function sortBySeverity(effects: readonly ImpactEffect[]): readonly ImpactEffect
 function computeEffects(
   before: AccessModel,
   after: AccessModel,
-  changes: readonly Change[],
+  changes: readonly ObjectChange[],
   currentUser: Subject | null,
   hasUnknownRole: (binding: Binding) => boolean,
 ): readonly ImpactEffect[] {
@@ -141,7 +140,7 @@ function getSourceLabels(bindings: readonly Binding[]): ReadonlySet<string> {
 
 /** Returns the reason the user could not revert the change, or [] if they could. */
 function findUndoBlocker(
-  { before, after }: Change,
+  { before, after }: ObjectChange,
   model: AccessModel,
   currentUser: Subject,
   lostSources: ReadonlySet<string>,

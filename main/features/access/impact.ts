@@ -1,5 +1,11 @@
 import { ReviewCache } from '#main/cluster/api/index.ts'
-import { LiveView } from '#main/cluster/live/index.ts'
+import { LiveView, type ViewDependencies } from '#main/cluster/live/index.ts'
+import {
+  describeUnpreviewed,
+  type ImpactPredictor,
+  noImpact,
+  type PredictionInput,
+} from '#main/features/writes/predictor.ts'
 import type { Impact, StreamSource } from '#shared/ipc/index.ts'
 import {
   getSourceWarnings,
@@ -9,9 +15,8 @@ import {
   parseApiVersion,
   textAt,
 } from '#shared/kube/index.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { computeAccessEffects } from './changes.ts'
-import { type AccessDependencies, createAccessWorker, RbacReader, rbacGroup, rbacKinds } from './inputs.ts'
+import { createAccessWorker, RbacReader, rbacGroup, rbacKinds } from './inputs.ts'
 import { getCurrentUser } from './queryInput.ts'
 
 const isRbac = (object: KubeObject | null): boolean =>
@@ -20,37 +25,29 @@ const isRbac = (object: KubeObject | null): boolean =>
   parseApiVersion(textAt(object, 'apiVersion')).group === rbacGroup
 
 type ImpactJob = Parameters<typeof computeAccessEffects>
-const pendingImpact: Impact = {
-  state: 'running',
-  checked: 0,
-  total: 0,
-  effects: [],
-  gaps: [],
-  assumptions: [],
+const pendingImpact: Impact = { ...noImpact, state: 'running' }
+
+/** Predicts the permissions that changes to roles and bindings grant and revoke. */
+export function createAccessImpact(deps: ViewDependencies): ImpactPredictor {
+  return (input, notify) => openImpact(deps, input, notify)
 }
 
-/** Streams the permissions that a plan grants and revokes. Returns null if no role or binding changes. */
-export function watchAccessImpact(
-  { contexts, watches, clock, sourcesFor, isSnapshot }: AccessDependencies,
-  planned: PlannedChanges,
+function openImpact(
+  { contexts, watches, clock }: ViewDependencies,
+  { context, isSnapshot, overlay, unpreviewed, getSources }: PredictionInput,
   notify: () => void,
 ): StreamSource<unknown, Impact> | null {
-  const { context } = planned
-  const changes = planned.changes.filter(({ before, after }) => isRbac(before) || isRbac(after))
-  const dryRunGaps = planned.unpreviewed
-    .filter(({ kind }) => rbacKinds.includes(kind))
-    .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
+  const changes = overlay.changes.filter(({ before, after }) => isRbac(before) || isRbac(after))
+  const dryRunGaps = unpreviewed.filter(({ kind }) => rbacKinds.includes(kind)).map(describeUnpreviewed)
   if (changes.length + dryRunGaps.length === 0) return null
   const api = contexts.get(context)
   const view = new LiveView({ api, watches, clock, notify, debounceMs: 200 })
   const { onChange } = view
-  const reviews = view.register(
-    new ReviewCache(api.session, { isEnabled: !isSnapshot(context), clock, onChange }),
-  )
+  const reviews = view.register(new ReviewCache(api.session, { isEnabled: !isSnapshot, clock, onChange }))
   const reader = new RbacReader()
   const worker = view.register(createAccessWorker<ImpactJob, ReturnType<typeof computeAccessEffects>>())
   return view.start((sources): Impact => {
-    const { loadStates, objects } = reader.read(sourcesFor(context, sources))
+    const { loadStates, objects } = reader.read(getSources(sources))
     const user = getCurrentUser(reviews)
     reviews.flush()
     if (isLoading(loadStates) || user === undefined) return pendingImpact
@@ -67,9 +64,7 @@ export function watchAccessImpact(
         : []),
       ...getSourceWarnings(loadStates.filter(status => !forbidden.includes(status))),
       ...analysisGaps,
-      ...(user === null && !isSnapshot(context)
-        ? ['The current user is unknown, so a lockout was not checked.']
-        : []),
+      ...(user === null && !isSnapshot ? ['The current user is unknown, so a lockout was not checked.'] : []),
     ]
     const assumptions = [
       'Only RBAC is evaluated. Users may keep a permission through a group or another authorizer.',

@@ -11,7 +11,7 @@ import { RiskReader } from './risks.ts'
 import { checkAccess, listPermissions } from './subject.ts'
 import { whoCan } from './whoCan.ts'
 
-export { watchAccessImpact } from './impact.ts'
+export { createAccessImpact } from './impact.ts'
 
 export function createAccessHandlers(
   deps: AccessDependencies,

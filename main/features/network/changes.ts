@@ -1,18 +1,15 @@
 /** Computes which connections the planned object changes would allow or block. Runs in the network worker. */
 
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
-import type { KubeObject } from '#shared/kube/index.ts'
 import { findNetworkProblems } from '#shared/network/checks.ts'
 import { type ConnectionChange, diffConnections, type PeerRef } from '#shared/network/connections.ts'
 import { NetworkModel } from '#shared/network/model.ts'
 import { formatPorts } from '#shared/network/ports.ts'
-import { type NetworkRef, refId, refOf } from '#shared/network/refs.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import { type NetworkRef, refId } from '#shared/network/refs.ts'
+import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { NetworkSnapshot } from './inputs.ts'
 import { getIncompleteReasons } from './queries.ts'
-
-export type PlannedChange = PlannedChanges['changes'][number]
 
 /** An `ImpactEffect` whose example objects are identified by kind, before their API resource is looked up. */
 export interface NetworkEffect extends Omit<ImpactEffect, 'causes'> {
@@ -28,23 +25,17 @@ export interface NetworkChanges {
 const maxCauses = 30
 const maxExamples = 20
 
-const keyOf = (object: KubeObject): string => `${object.apiVersion.split('/')[0]} ${refId(refOf(object))}`
 const formatPeer = (peer: PeerRef): string =>
   'cidr' in peer ? peer.cidr : `${peer.kind} ${peer.namespace}${peer.namespace && '/'}${peer.name}`
 
 export function computeNetworkChanges(
   snapshot: NetworkSnapshot,
-  changes: readonly PlannedChange[],
+  changes: readonly ObjectChange[],
 ): NetworkChanges {
   const changedObjects = changes.flatMap(({ before, after }) => after ?? before ?? [])
-  const changedKeys = new Set(changedObjects.map(keyOf))
-  const unchanged = snapshot.objects.filter(object => !changedKeys.has(keyOf(object)))
-  const buildModel = (side: 'before' | 'after'): NetworkModel => {
-    const objects = [...unchanged, ...changes.flatMap(change => change[side] ?? [])]
-    return new NetworkModel({ ...snapshot, objects })
-  }
-  const before = buildModel('before')
-  const after = buildModel('after')
+  const overlay = new Overlay(changes)
+  const before = new NetworkModel({ ...snapshot, objects: overlay.getObjects(snapshot.objects, 'before') })
+  const after = new NetworkModel({ ...snapshot, objects: overlay.getObjects(snapshot.objects, 'after') })
   const connections = [...diffConnections(before, after)]
   const changedNamespaces = new Set(changedObjects.map(({ metadata }) => metadata.namespace))
   const existingProblems = new Set(

@@ -2,7 +2,7 @@
 import type { HandlersOf, NetworkResult } from '#shared/ipc/index.ts'
 import { type NetworkOptions, openNetworkStream } from './session.ts'
 
-export { watchNetworkImpact } from './impact.ts'
+export { createNetworkImpact } from './impact.ts'
 
 export function createNetworkHandlers(options: NetworkOptions): HandlersOf<'network'> {
   return {

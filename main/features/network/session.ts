@@ -3,10 +3,10 @@ import { CachingJobWorker } from '#main/platform/workers/cachingJobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { NetworkQuery, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, type SourceLoadState } from '#shared/kube/index.ts'
-import type { PlannedChange } from './changes.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import { NetworkReader, type NetworkSnapshot } from './inputs.ts'
 
-export type NetworkRequest = NetworkQuery | { readonly changes: readonly PlannedChange[] }
+export type NetworkRequest = NetworkQuery | { readonly changes: readonly ObjectChange[] }
 
 export interface NetworkJob {
   /** Null if the worker already has the current inputs, so that they are not copied again. */

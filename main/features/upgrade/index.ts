@@ -1,12 +1,18 @@
 /** Checks what new CRDs or a newer Kubernetes version would break. The checks only read the cluster. */
+
 import type { OpenContexts } from '#main/cluster/api/index.ts'
 import { mapStream, streamTask } from '#main/cluster/live/index.ts'
+import {
+  describeUnpreviewed,
+  type ImpactPredictor,
+  type PredictionInput,
+} from '#main/features/writes/predictor.ts'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import type { CrdReport, HandlersOf, Impact, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, listAt } from '#shared/kube/index.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { Check } from './check.ts'
 import { CrdCheck } from './crds/crdCheck.ts'
+import { toCrdImpact } from './crds/impact.ts'
 import { pendingReport } from './crds/report.ts'
 import { checkKubernetesUpgrade } from './kubernetes/kubernetesCheck.ts'
 
@@ -20,7 +26,7 @@ interface UpgradeDependencies
 export interface Upgrade {
   readonly handlers: HandlersOf<'upgrade'>
   /** Returns null if the plan updates no CRD. */
-  watchImpact(planned: PlannedChanges, notify: () => void): StreamSource<unknown, Impact> | null
+  readonly watchImpact: ImpactPredictor
 }
 
 const crdKind = 'CustomResourceDefinition'
@@ -38,7 +44,7 @@ export function createUpgrade(deps: UpgradeDependencies): Upgrade {
           checkKubernetesUpgrade(await startCheck(deps, context, namespace, signal), to),
         ),
     },
-    watchImpact: (planned, notify) => watchImpact(deps, planned, notify),
+    watchImpact: (input, notify) => watchImpact(deps, input, notify),
   }
 }
 
@@ -72,30 +78,22 @@ async function startCheck(
 
 function watchImpact(
   deps: UpgradeDependencies,
-  planned: PlannedChanges,
+  { context, overlay, unpreviewed }: PredictionInput,
   notify: () => void,
 ): StreamSource<unknown, Impact> | null {
-  const crds = planned.changes.flatMap(({ before, after }) =>
+  const crds = overlay.changes.flatMap(({ before, after }) =>
     before?.kind === crdKind && after !== null && !isEqual(before.spec, after.spec) ? after : [],
   )
   const gaps: string[] = []
-  for (const { title, manifest } of planned.unpreviewed.filter(({ kind }) => kind === crdKind))
-    if (manifest && listAt(manifest, 'spec', 'versions').length > 0) crds.push(manifest)
-    else gaps.push(`The request “${title}” has no dry run result, so its impact is unknown.`)
+  for (const step of unpreviewed.filter(({ kind }) => kind === crdKind))
+    if (step.manifest && listAt(step.manifest, 'spec', 'versions').length > 0) crds.push(step.manifest)
+    else gaps.push(describeUnpreviewed(step))
   if (crds.length + gaps.length === 0) return null
   const stream = streamTask<CrdReport>(notify, async (signal, publish) => {
-    const check = await startCheck(deps, planned.context, '', signal)
+    const check = await startCheck(deps, context, '', signal)
     for (const gap of gaps) check.incomplete.add(gap)
     publish(pendingReport)
     return new CrdCheck(check, publish).run({ crds })
   })
-  return mapStream(stream, report => ({
-    state: report.isDone ? 'done' : 'running',
-    checked: report.checked,
-    total: report.total,
-    effects: [],
-    gaps: [],
-    assumptions: [],
-    crds: report,
-  }))
+  return mapStream(stream, toCrdImpact)
 }

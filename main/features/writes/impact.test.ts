@@ -1,11 +1,15 @@
 import { expect, test, vi } from 'vitest'
+import type { SnapshotChecks } from '#main/cluster/live/index.ts'
 import type { Impact } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createImpactHandlers } from './impact.ts'
 
+const liveCluster: SnapshotChecks = { isSnapshot: () => false, sourcesFor: (_context, sources) => sources }
+
 test('closes the open streams if opening another stream throws', () => {
   const close = vi.fn()
   const handlers = createImpactHandlers(
+    liveCluster,
     { getChanges: () => ({ context: 'a' as ContextId, changes: [], unpreviewed: [] }) },
     [
       () => ({ nextValue: () => undefined, update: () => undefined, close }),
@@ -27,6 +31,7 @@ test.each<[Impact['state'][], Impact['state']]>([
   [['none', 'done'], 'done'],
 ])('combines the states %j into %s', (states, expected) => {
   const handlers = createImpactHandlers(
+    liveCluster,
     { getChanges: () => ({ context: 'a' as ContextId, changes: [], unpreviewed: [] }) },
     states.map(state => () => ({
       nextValue: () => ({ state, checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }),

@@ -1,34 +1,34 @@
-import { combineStreams } from '#main/cluster/live/index.ts'
+import { combineStreams, type SnapshotChecks } from '#main/cluster/live/index.ts'
 import type { HandlersOf, Impact, ImpactEffect, StreamSource } from '#shared/ipc/index.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import { createPredictionInput, type ImpactPredictor, type PredictionInput } from './predictor.ts'
 import type { Writes } from './types.ts'
-
-/** Predicts one kind of impact. Returns null for changes that do not concern it. */
-type ImpactPredictor = (changes: PlannedChanges, notify: () => void) => StreamSource<unknown, Impact> | null
 
 const severityOrder: readonly ImpactEffect['severity'][] = ['danger', 'warning', 'unknown', 'info']
 
 /** Combines the predictions for a plan into one stream. */
 export function createImpactHandlers(
+  snapshotChecks: SnapshotChecks,
   { getChanges }: Pick<Writes, 'getChanges'>,
   predictors: readonly ImpactPredictor[],
 ): HandlersOf<'impact'> {
   return {
-    'impact.ofPlan': ({ plan, steps }, notify) =>
-      combineStreams(openAll(predictors, getChanges(plan, steps), notify), combineImpacts),
+    'impact.ofPlan': ({ plan, steps }, notify) => {
+      const input = createPredictionInput(snapshotChecks, getChanges(plan, steps))
+      return combineStreams(openAll(predictors, input, notify), combineImpacts)
+    },
   }
 }
 
 /** If a predictor throws, closes the streams that are already open. */
 function openAll(
   predictors: readonly ImpactPredictor[],
-  changes: PlannedChanges,
+  input: PredictionInput,
   notify: () => void,
 ): readonly StreamSource<unknown, Impact>[] {
   const streams: StreamSource<unknown, Impact>[] = []
   try {
     for (const predict of predictors) {
-      const stream = predict(changes, notify)
+      const stream = predict(input, notify)
       if (stream !== null) streams.push(stream)
     }
     return streams
@@ -50,7 +50,6 @@ function combineImpacts(impacts: readonly (Impact | undefined)[]): Impact {
       .sort((a, b) => severityOrder.indexOf(a.severity) - severityOrder.indexOf(b.severity)),
     gaps: [...new Set(available.flatMap(({ gaps }) => gaps))],
     assumptions: available.flatMap(({ assumptions }) => assumptions),
-    crds: available.find(({ crds }) => crds)?.crds,
   }
 }
 

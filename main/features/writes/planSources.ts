@@ -1,12 +1,12 @@
 import { maxFallbackNamespaces, type Sources } from '#main/cluster/live/index.ts'
 import { getListError, itemsOf } from '#shared/kube/index.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import type { Overlay } from '#shared/overlay/index.ts'
 
 /**
  * Wraps `sources` so that a forbidden cluster-wide list falls back to the namespaces that the plan changes.
  * The default fallback discovers readable namespaces later and may miss them.
  */
-export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges): Sources {
+export function withPlanNamespaces(sources: Sources, { changes }: Overlay): Sources {
   const changedNamespaces = new Set(
     changes.flatMap(({ before, after }) => (before ?? after)?.metadata.namespace || []),
   )

@@ -7,7 +7,7 @@ import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Consequence, ContextEntry, HandlersOf, Plan, PodPreview, StepPhase } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef, Resource, Target } from '#shared/kube/index.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { FilesPlan, PlanFilesOptions } from './text/filePlan.ts'
 import type { ManifestFile } from './text/folders.ts'
 
@@ -102,6 +102,21 @@ export interface PlanRequest {
    * requests do not depend on live state.
    */
   readonly replan?: (sourceIds: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
+}
+
+/** The changes that the selected steps of a plan would make. */
+export interface PlannedChanges {
+  readonly context: ContextId
+  readonly changes: readonly ObjectChange[]
+  readonly unpreviewed: readonly UnpreviewedStep[]
+}
+
+/** A step whose result is not known, such as a deletion by selector. */
+export interface UnpreviewedStep {
+  readonly kind: string
+  readonly title: string
+  /** The request body, if it is the whole object. */
+  readonly manifest: KubeObject | null
 }
 
 /** The interface that an executor uses to drive a run. */

@@ -10,14 +10,27 @@ import { IssueGroup, ObjectCell, ReportGroup, Verdict } from './ReportGroup.tsx'
 
 const MarkedField = lazyNamed(async () => (await import('./MarkedField.tsx')).MarkedField)
 
-/** The impact of a CRD change: the verdict, then objects, dependents and schema changes. */
-export function CrdReportView({ context, report }: ContextProps & { readonly report: CrdReport }): ReactNode {
+interface CrdReportProps extends ContextProps {
+  readonly report: CrdReport
+}
+
+/** The impact of a CRD change: the verdict, then its details. */
+export function CrdReportView({ context, report }: CrdReportProps): ReactNode {
+  return (
+    <div className="stack gap-1">
+      <Verdict report={report} />
+      <CrdDetails context={context} report={report} />
+    </div>
+  )
+}
+
+/** The affected objects, dependents and schema changes. */
+export function CrdDetails({ context, report }: CrdReportProps): ReactNode {
   const { rejections, objects, dependents, newCrds } = report
   const changes = useMemo(() => mergeVersions(report.changes), [report.changes])
   const groups = useMemo(() => groupByEffect(objects), [objects])
   return (
-    <div className="stack gap-1">
-      <Verdict report={report} />
+    <>
       <ReportGroup title="Rejected by the API server" tone="bad" items={rejections}>
         {({ crd, message, advice }) => (
           <>
@@ -64,7 +77,7 @@ export function CrdReportView({ context, report }: ContextProps & { readonly rep
       <ReportGroup title="New CRDs" isFolded items={newCrds}>
         {name => <p>{name}</p>}
       </ReportGroup>
-    </div>
+    </>
   )
 }
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
-import { CrdReportView } from '#renderer/components/upgrade/CrdReportView.tsx'
+import { CrdDetails } from '#renderer/components/upgrade/CrdReportView.tsx'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import {
@@ -64,19 +64,11 @@ export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): 
       </section>
     )
   if (value === null || value.state === 'none' || value.state === 'pending') return null
-  const { state, effects, gaps: uncheckedReasons, assumptions, crds } = value
-  const isEmpty = state === 'done' && effects.length === 0 && crds === undefined
+  const { state, effects, gaps: uncheckedReasons, assumptions } = value
+  const isEmpty = state === 'done' && effects.length === 0
   const links = { context: plan.context, onNavigate }
   return (
     <section className={styles.impact} aria-label="Impact">
-      {crds?.isDone && (
-        <div
-          className={styles.crds}
-          onClickCapture={event => (event.target as Element).closest('a') && onNavigate?.()}
-        >
-          <CrdReportView context={plan.context} report={crds} />
-        </div>
-      )}
       <div role="status">
         {state === 'running' && <Progress impact={value} />}
         {effects.map(effect => (
@@ -180,7 +172,20 @@ function Effect({
   readonly effect: ImpactEffect
   readonly links: LinkOptions
 }): ReactNode {
-  const { severity, headline, causes, omittedCauses } = effect
+  const { severity, headline, causes, omittedCauses, detail } = effect
+  if (detail !== undefined)
+    return (
+      <>
+        <Row tone={severityTones[severity]} headline={headline} />
+        <div
+          className={styles.detail}
+          aria-live="off"
+          onClickCapture={event => (event.target as Element).closest('a') && links.onNavigate?.()}
+        >
+          <CrdDetails context={links.context} report={detail} />
+        </div>
+      </>
+    )
   const rows = causes.map(cause => (
     <Cause key={`${cause.source} ${cause.message}`} cause={cause} links={links} />
   ))

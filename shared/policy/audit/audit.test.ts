@@ -2,10 +2,11 @@ import { expect, it } from 'vitest'
 import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
+import { Overlay } from '#shared/overlay/index.ts'
 import { Auditor } from './auditor.ts'
+import { overlayCluster } from './clusterState.ts'
 import { compareFindings } from './compare.ts'
 import { type AuditReport, formatAuditCsv, formatAuditJson, formatAuditSarif } from './export.ts'
-import { withDraft } from './overlay.ts'
 import { getAuditResources } from './scope.ts'
 import { AuditCounter } from './tally.ts'
 import type { AuditFinding } from './types.ts'
@@ -142,6 +143,9 @@ it('reports an evaluation error as denied with Fail and as an error with Ignore'
       audit(createCluster([object, binding('broken', ['Deny'])]), deployment('x', 1)).findings,
     ).toMatchObject([{ effect, message: expect.stringContaining('no such key: missing') }])
 })
+
+const withDraft = (cluster: ClusterState, draft: readonly KubeObject[]): ClusterState =>
+  overlayCluster(cluster, new Overlay(draft.map(after => ({ before: null, after }))))
 
 it('replaces existing objects with draft objects of the same name and adds new ones', () => {
   const cluster = createCluster([policy('max-replicas', 'true'), binding('max-replicas', ['Deny'])])

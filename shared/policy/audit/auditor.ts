@@ -32,8 +32,8 @@ import {
   toManifestRef,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
+import { admissionKindQuery, withPolicies } from './clusterState.ts'
 import { MatchCache } from './matchCache.ts'
-import { admissionKindQuery, withPolicies } from './overlay.ts'
 import type { AuditEffect, AuditFinding, Coverage } from './types.ts'
 import { auditWebhook } from './webhookResult.ts'
 

@@ -22,8 +22,8 @@ import {
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { type AuditorOptions, createAuditRequest, type ObjectAuditResult } from './auditor.ts'
+import { admissionKindQuery } from './clusterState.ts'
 import { getOriginalName } from './copies.ts'
-import { admissionKindQuery } from './overlay.ts'
 import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
 
 export interface EngineAuditOptions

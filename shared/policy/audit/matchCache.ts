@@ -3,7 +3,7 @@ import { TraceRun, type TraceRunOptions } from '#shared/admission/trace/traceRun
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { at, itemsOf } from '#shared/kube/index.ts'
-import { admissionKindQuery } from './overlay.ts'
+import { admissionKindQuery } from './clusterState.ts'
 
 /**
  * Matches validating policies once for all objects that they cannot tell apart: objects of one resource and

@@ -3,7 +3,7 @@ import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { at, guessResourceName, itemsOf, type ResourceInfo, stringsOf } from '#shared/kube/index.ts'
 import { getParsedPolicy } from './auditor.ts'
-import { admissionKindQuery } from './overlay.ts'
+import { admissionKindQuery } from './clusterState.ts'
 
 /** High-churn, machine-written resources that audits skip. */
 const skippedResources = new Set(['/events', 'events.k8s.io/events', 'coordination.k8s.io/leases'])

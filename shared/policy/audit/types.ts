@@ -1,5 +1,4 @@
-import type { ContextId, KubeObject, ManifestRef } from '#shared/kube/index.ts'
-import type { ObjectChange } from '#shared/overlay/index.ts'
+import type { ManifestRef } from '#shared/kube/index.ts'
 
 /** What a policy would do if an existing object were resubmitted, from most to least severe. */
 export const auditEffects = [
@@ -80,19 +79,6 @@ export interface Coverage extends Partial<Pick<EngineRuleId, 'engine' | 'binding
   readonly operation: string
   /** False if the binding only warns or audits. */
   readonly isEnforced: boolean
-}
-
-/** The changes that a pending write operation would make. */
-export interface PlannedChanges {
-  readonly context: ContextId
-  readonly changes: readonly ObjectChange[]
-  /** Steps whose result is not known, such as a deletion by selector. */
-  readonly unpreviewed: readonly {
-    readonly kind: string
-    readonly title: string
-    /** The request body, if it is an object rather than a patch. */
-    readonly manifest: KubeObject | null
-  }[]
 }
 
 export type AuditChange = 'new' | 'gone' | 'same'

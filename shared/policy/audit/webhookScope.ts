@@ -10,7 +10,7 @@ import {
   listAt,
   textAt,
 } from '#shared/kube/index.ts'
-import { admissionKindQuery } from '#shared/policy/audit/overlay.ts'
+import { admissionKindQuery } from '#shared/policy/audit/clusterState.ts'
 
 const scopeFields = ['rules', 'namespaceSelector', 'objectSelector', 'matchConditions']
 

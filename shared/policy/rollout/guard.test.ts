@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
+import { Overlay } from '#shared/overlay/index.ts'
 import {
   binding,
   manifest,
@@ -10,7 +11,7 @@ import {
 } from '#test/live/rollout/manifests.ts'
 import { exemptionOf, sourceOf } from '#test/support/rolloutCluster.ts'
 import { readUpstreamCases } from '#test/support/upstreamCases.ts'
-import { withChanges } from '../audit/overlay.ts'
+import { overlayCluster } from '../audit/clusterState.ts'
 import { getLevelChange } from '../audit/podSecurity.ts'
 import { enforce } from './guard.ts'
 import { setField } from './objects.ts'
@@ -198,7 +199,7 @@ describe('Gatekeeper', () => {
         before,
         after: before && after ? setField(after, ['spec', 'parameters', 'key'], 'owner') : after,
       }))
-      const copy = enforce(target, withChanges(cluster, edited), null).changes[0]?.after
+      const copy = enforce(target, overlayCluster(cluster, new Overlay(edited)), null).changes[0]?.after
       expect(copy?.metadata.name.length).toBeLessThanOrEqual(63)
       expect(copy?.spec).toMatchObject({
         parameters: { key: 'owner' },

@@ -4,8 +4,8 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { formatLevel, readPolicy } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
-import type { ObjectChange } from '#shared/overlay/index.ts'
-import { withChanges } from '../audit/overlay.ts'
+import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
+import { overlayCluster } from '../audit/clusterState.ts'
 import type { CatalogNamespace } from '../catalog/types.ts'
 import { listNamespaces } from './objects.ts'
 import { createRollout } from './rollout.ts'
@@ -34,7 +34,7 @@ export function compareChecks(
   cluster: ClusterState,
   changes: Changes,
 ): readonly CheckComparison[] {
-  const changed = withChanges(cluster, changes)
+  const changed = overlayCluster(cluster, new Overlay(changes))
   const before = createRollout(policy, cluster)
   const after = createRollout(policy, changed)
   const changedNamespaces = new Map(listAffected(policy, changed).map(item => [item.name, item]))

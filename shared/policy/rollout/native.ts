@@ -2,7 +2,7 @@ import { readRules } from '#shared/admission/model/rules.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { appError } from '#shared/errors/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { admissionGroup } from '../audit/overlay.ts'
+import { admissionGroup } from '../audit/clusterState.ts'
 import type { CatalogNamespace } from '../catalog/types.ts'
 import { createLabelSwitch } from './actionLabel.ts'
 import {

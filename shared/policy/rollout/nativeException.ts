@@ -2,8 +2,8 @@ import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { apiVersionOf, fieldsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { Auditor } from '../audit/auditor.ts'
+import { withPolicies } from '../audit/clusterState.ts'
 import { isViolation } from '../audit/labels.ts'
-import { withPolicies } from '../audit/overlay.ts'
 import { exemptUser, listExemptObjects } from './exemptObjects.ts'
 import {
   addItem,

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { sampleCrdUpgrade } from '../../support/upgradeObjects.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { sidebar } from '../navigation.ts'
+import { runCommand, sidebar } from '../navigation.ts'
 
 test('shows what an upgrade would break', async ({ page, open }, testInfo) => {
   await open()
@@ -35,5 +35,17 @@ test('shows what an upgrade would break', async ({ page, open }, testInfo) => {
     await page.getByRole('dialog').getByRole('button', { name: 'Check' }).click()
     await expect(crds.getByRole('alert')).toContainText('--include-crds')
     await expect(crds.getByRole('status')).toHaveCount(0)
+  })
+
+  await test.step('shows the same verdict and details in a review', async () => {
+    await runCommand(page, 'apply yaml')
+    await page.getByRole('textbox', { name: 'Manifest' }).focus()
+    await page.keyboard.insertText(sampleCrdUpgrade)
+    await expect(page.getByText('Draft saved')).toBeVisible()
+    await page.keyboard.press('ControlOrMeta+s')
+    const impact = page.getByRole('dialog').getByRole('region', { name: 'Impact' })
+    await expect(impact.getByRole('status')).toContainText('Breaks 3 of 5 objects')
+    await expect(impact.getByRole('list', { name: 'Loses data' })).toContainText('spec.compression')
+    await expectAccessible(page)
   })
 })

@@ -331,10 +331,10 @@ it('reviews the watches of other clients, but not its own', async () => {
   const readCodes = async (): Promise<readonly string[] | undefined> => {
     const impact = await waitForSettled(
       notify => engine.handlers['impact.ofPlan']({ plan: id, steps: [...steps.keys()] }, notify),
-      ({ crds }) => crds?.isDone === true,
+      ({ state }) => state === 'done',
       signal,
     )
-    return impact.crds?.dependents.map(({ code }) => code)
+    return impact.effects.find(({ id }) => id === 'crdChanges')?.detail?.dependents.map(({ code }) => code)
   }
   const ownWatch = await engine.contexts.get(context).session.request({
     method: 'GET',

@@ -10,7 +10,9 @@ import {
   textAt,
   toManifestRef,
 } from '#shared/kube/index.ts'
+import { Overlay } from '#shared/overlay/index.ts'
 import { Auditor, type ObjectAuditResult } from '#shared/policy/audit/auditor.ts'
+import { admissionKindQuery, overlayCluster, withPolicies } from '#shared/policy/audit/clusterState.ts'
 import { compareFindings } from '#shared/policy/audit/compare.ts'
 import {
   EngineAuditor,
@@ -22,7 +24,6 @@ import {
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
 import { predictNextChildren } from '#shared/policy/audit/nextChildren.ts'
 import { hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
-import { admissionKindQuery, withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
 import { getLevelChange, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
 import { PolicyComparer, withoutKind } from '#shared/policy/audit/policyComparison.ts'
@@ -312,14 +313,9 @@ export class AuditRun {
     }
     if (draft === null && review === undefined) return [createScenario(cluster)]
     const extendedCluster = withEngineKinds(cluster, changedObjects)
-    return [
-      createScenario(cluster),
-      createScenario(
-        review === undefined
-          ? withDraft(extendedCluster, changedObjects)
-          : withChanges(extendedCluster, review.changes),
-      ),
-    ]
+    const overlay = new Overlay(review?.changes ?? changedObjects.map(after => ({ before: null, after })))
+    const changedCluster = overlayCluster(extendedCluster, overlay, { keepPlanned: review !== undefined })
+    return [createScenario(cluster), createScenario(changedCluster)]
   }
 
   /** Names of the webhook configurations in the draft or review. */

@@ -1,8 +1,5 @@
-import { mapSources, type Sources } from '#main/cluster/live/index.ts'
+import type { Sources } from '#main/cluster/live/index.ts'
 import { type Finding, severities } from '#shared/admission/findings/types.ts'
-import { matchesLabels, parseLabelSelector } from '#shared/kube/index.ts'
-import type { ObjectChange } from '#shared/overlay/index.ts'
-import { applyChanges } from '#shared/policy/audit/overlay.ts'
 import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
 import type { FindingsResult, WorkerExpressions } from '../findings/index.ts'
 import type { ImpactScope } from './scope.ts'
@@ -18,11 +15,11 @@ export interface FindingChanges {
 /** Runs the configuration checks with and without the changes. */
 export function diffFindings(
   sources: Sources,
-  changes: readonly ObjectChange[],
+  plannedSources: Sources,
   runChecks: (sources: Sources) => FindingsResult,
 ): FindingChanges {
   const before = runChecks(sources)
-  const after = runChecks(withPlannedChanges(sources, changes))
+  const after = runChecks(plannedSources)
   if (before.pendingCount + after.pendingCount > 0)
     return { isLoading: true, added: [], resolved: [], gaps: [] }
   const readErrors = after.sources.flatMap(({ error }) => error?.message ?? [])
@@ -61,18 +58,4 @@ export function createScopedProvider(
       return delegate.pendingCount
     },
   }
-}
-
-function withPlannedChanges(sources: Sources, changes: readonly ObjectChange[]): Sources {
-  return mapSources(sources, (list, { group, kind }, query) => {
-    const { namespace = '', fieldSelector = '', labelSelector = '' } = query
-    const name = /^metadata\.name=(.+)$/.exec(fieldSelector)?.[1] ?? ''
-    const parsed = parseLabelSelector(labelSelector)
-    return applyChanges(
-      list,
-      changes,
-      { group, version: '', kind, namespace, name },
-      ({ metadata }) => parsed.ok && matchesLabels(parsed.selector, metadata.labels),
-    )
-  })
 }

@@ -3,12 +3,17 @@
  * an audit evaluates existing objects before and after the writes, and `findings.ts` compares the findings.
  */
 
-import { LiveView } from '#main/cluster/live/index.ts'
+import { LiveView, withOverlay } from '#main/cluster/live/index.ts'
+import {
+  describeUnpreviewed,
+  type ImpactPredictor,
+  noImpact,
+  type PredictionInput,
+} from '#main/features/writes/predictor.ts'
 import { runSteps } from '#shared/async/index.ts'
 import type { Impact, StreamSource } from '#shared/ipc/index.ts'
 import { getMinorOrNewest } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import { AuditSession } from '../audit/auditSession.ts'
 import { stripServerMetadata } from '../audit/draft.ts'
 import type { AuditDependencies } from '../audit/handlers.ts'
@@ -21,34 +26,26 @@ import { getConfigurationEffects, getFindingEffects, getObjectEffects } from './
 import { createScopedProvider, diffFindings, type FindingChanges } from './findings.ts'
 import { computeImpactScope, getEngineKinds, type ImpactScope } from './scope.ts'
 
-export function createAdmissionImpact(
-  deps: AuditDependencies,
-): (planned: PlannedChanges, notify: () => void) => StreamSource<unknown, Impact> {
+export function createAdmissionImpact(deps: AuditDependencies): ImpactPredictor {
   const worker = new AdmissionWorker()
-  return (planned, notify) => openImpact(deps, worker, planned, notify)
+  return (input, notify) => openImpact(deps, worker, input, notify)
 }
 
-const noImpact: Impact = { state: 'none', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
 const debounceMs = 150
 
 function openImpact(
   deps: AuditDependencies,
   worker: AdmissionWorker,
-  planned: PlannedChanges,
+  { context, isSnapshot, overlay, unpreviewed, getSources }: PredictionInput,
   notify: () => void,
 ): StreamSource<unknown, Impact> {
   const { watches, clock } = deps
-  const { context } = planned
   const api = deps.contexts.get(context)
-  const isSnapshot = deps.isSnapshot(context)
-  const changes = planned.changes.map(({ before, after }) => ({
-    before,
-    after: after && stripServerMetadata(after),
-  }))
+  const { changes } = overlay
   const engineKinds = getEngineKinds(changes, api.discovery.get().resources)
-  const dryRunGaps = planned.unpreviewed
+  const dryRunGaps = unpreviewed
     .filter(({ kind }) => isAdmissionKind(kind) || kind === 'Namespace' || engineKinds.has(kind))
-    .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
+    .map(describeUnpreviewed)
   const isAdmissionChange = changes
     .flatMap(({ before, after }) => after ?? before ?? [])
     .some(object => isAdmissionKind(object.kind) || isEngineObject(object))
@@ -63,12 +60,19 @@ function openImpact(
   let findings: FindingChanges | null = null
   view.register({ close: () => audit?.close() })
   return view.start((liveSources): Impact => {
-    const sources = deps.sourcesFor(context, liveSources)
-    scope ??= computeImpactScope(changes, sources)
+    const sources = getSources(liveSources)
+    const plannedSources = withOverlay(sources, overlay, { keepPlanned: true })
+    scope ??= computeImpactScope(changes, plannedSources)
     if (scope === null) return { ...noImpact, state: isAdmissionChange ? 'running' : 'pending' }
     const gaps = [...dryRunGaps, ...scope.gaps]
     if (scope.changes.length === 0) return gaps.length === 0 ? noImpact : { ...noImpact, state: 'done', gaps }
-    const review = { changes: scope.changes, webhooks: scope.webhooks }
+    const review = {
+      changes: scope.changes.map(({ before, after }) => ({
+        before,
+        after: after && stripServerMetadata(after),
+      })),
+      webhooks: scope.webhooks,
+    }
     audit ??= new AuditSession(
       { ...deps, api, isSnapshot, onChange, owners, review },
       {
@@ -79,7 +83,7 @@ function openImpact(
     )
     const checkOptions = { decodeCaBundle, minor, expressions: createScopedProvider(scope, expressions) }
     if (findings === null || findings.isLoading)
-      findings = diffFindings(sources, changes, candidate =>
+      findings = diffFindings(sources, plannedSources, candidate =>
         runSteps(computeFindings(candidate, checkOptions)),
       )
     return buildImpact({ ...scope, gaps }, audit, findings)

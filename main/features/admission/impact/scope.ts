@@ -15,8 +15,8 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
+import { admissionKindQuery } from '#shared/policy/audit/clusterState.ts'
 import { getAffectedPolicyNames, isEngineObject } from '#shared/policy/audit/engines.ts'
-import { admissionKindQuery, applyChanges } from '#shared/policy/audit/overlay.ts'
 import { beforeAndAfter, hasParamKind, usesParameter } from '#shared/policy/audit/parameters.ts'
 import { describeSkippedRequests } from '#shared/policy/audit/scope.ts'
 import { bindingKinds, policyKinds, webhookKinds } from '../policies.ts'
@@ -77,10 +77,12 @@ export function getEngineKinds(
   ])
 }
 
-/** Null while the configuration is loading. */
+/**
+ * Null while the configuration is loading.
+ * @param sources the cluster after the changes
+ */
 export function computeImpactScope(changes: readonly ObjectChange[], sources: Sources): ImpactScope | null {
-  const read = (kind: string): ObjectListState =>
-    applyChanges(sources.readKind(group, kind), changes, admissionKindQuery(kind))
+  const read = (kind: string): ObjectListState => sources.readKind(group, kind)
   const policies = policyKinds.map(read)
   const namespaceChanges = changes.filter(isNamespaceLabelChange)
   const webhooks = namespaceChanges.length > 0 ? webhookKinds.map(read) : []

@@ -1,3 +1,4 @@
+import { withControlPlaneFields } from '#shared/admission/trace/controlPlaneDefaults.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type {
   ClusterState,
@@ -8,8 +9,8 @@ import type {
 import { AuthorizationCache } from '#shared/cel/kubernetes/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { KubeObject, ObjectListState, ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
-import { getCrdResources } from '#shared/overlay/index.ts'
-import { EarlierObjects } from './earlierObjects.ts'
+import { addCrdResources, getCrdResources, Overlay, withoutResourceVersion } from '#shared/overlay/index.ts'
+import { applyWithControlPlane } from './controlPlaneEffects.ts'
 import { dependencyKey, kindKey, objectQueryKey } from './keys.ts'
 import type { ObjectsState, StateUpdate, TraceJob } from './messages.ts'
 
@@ -37,7 +38,7 @@ export class ClusterStateStore {
   readonly #schemas = new Map<string, SchemaLookup>()
   readonly #authorizations = new AuthorizationCache()
   /** Objects from earlier documents of the traced manifest. */
-  readonly #earlierObjects = new EarlierObjects()
+  readonly #earlierObjects = new Overlay([])
   /** Resource types defined by CRDs in earlier documents of the traced manifest. */
   readonly #crdResources: ResourceInfo[] = []
 
@@ -46,7 +47,7 @@ export class ClusterStateStore {
       case 'served': {
         const { resources, failedGroups, mayLackCrds, assumeComplete } = update
         this.#servedApis = {
-          resources: [...resources, ...this.#crdResources],
+          resources: addCrdResources(resources, this.#crdResources),
           failedGroups: new Set(failedGroups),
           ...(mayLackCrds ? { mayLackCrds } : {}),
           ...(assumeComplete ? { assumeComplete } : {}),
@@ -72,14 +73,12 @@ export class ClusterStateStore {
   }
 
   #addEarlierObject(object: KubeObject): void {
-    this.#earlierObjects.add(object)
-    const { resources } = this.#servedApis
-    const added = getCrdResources(object).filter(
-      info => !resources.some(resource => kindKey(resource) === kindKey(info)),
-    )
-    if (added.length === 0) return
-    this.#crdResources.push(...added)
-    this.#servedApis = { ...this.#servedApis, resources: [...resources, ...added] }
+    this.#earlierObjects.add({ before: null, after: withControlPlaneFields(withoutResourceVersion(object)) })
+    const planned = getCrdResources(object)
+    const resources = addCrdResources(this.#servedApis.resources, planned)
+    if (resources === this.#servedApis.resources) return
+    this.#crdResources.push(...resources.slice(this.#servedApis.resources.length))
+    this.#servedApis = { ...this.#servedApis, resources }
   }
 
   #applyObjects({ key, state, upserted, removed }: Extract<StateUpdate, { type: 'objects' }>): void {
@@ -126,11 +125,15 @@ export class ClusterStateStore {
         minor: options.minor,
         now: options.now,
         servedApis: this.#servedApis,
-        objects: query =>
-          this.#earlierObjects.read(query, () => {
-            record({ type: 'objects', query })
-            return this.objects(query)
-          }),
+        objects: query => {
+          // A query that names an earlier object needs nothing from the cluster.
+          const earlier = this.#earlierObjects.apply(listLoading, query)
+          // A Secret's values are masked only if the Secret is recorded as a dependency.
+          if (earlier === listLoading || query.kind === 'Secret') record({ type: 'objects', query })
+          return earlier === listLoading
+            ? applyWithControlPlane(this.#earlierObjects, this.objects(query), query)
+            : earlier
+        },
         schema: kind => {
           record({ type: 'schema', kind })
           return this.#schemas.get(kindKey(kind)) ?? schemaLoading

@@ -4,20 +4,13 @@ import { raceWithAbort } from '#main/cluster/session/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
-import {
-  type ContextId,
-  isMapping,
-  type KubeObject,
-  matchesContextName,
-  numberAt,
-} from '#shared/kube/index.ts'
-import type { ObjectChange } from '#shared/overlay/index.ts'
-import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import { type ContextId, type KubeObject, matchesContextName, numberAt } from '#shared/kube/index.ts'
 import type { PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
 import { getReadOnlyWarnings } from './readOnlyWarnings.ts'
 import { parseRequestBody, parseRequestPath } from './request.ts'
+import { createReplicasPathLookup } from './scale.ts'
 import { createSchemaLookup } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
 import { getToolWarnings } from './toolWarnings.ts'
@@ -130,6 +123,7 @@ export class Plans {
       api,
       deps: this.#deps,
       getSchema: createSchemaLookup(api),
+      getReplicasPath: createReplicasPathLookup(api, signal),
       worker: this.#worker,
       signal,
       traceBudget: { remaining: maxTraces },
@@ -243,40 +237,4 @@ function getObjectForPodPreview({ step, request, live, result }: PlannedStep): K
   if (live === null && step.kind.endsWith('WebhookConfiguration')) return null
   const object = result ?? (live === null ? (parseRequestBody(request) as KubeObject | null) : null)
   return numberAt(object, 'spec', 'replicas') === 0 ? null : object
-}
-
-export function getPlannedChanges({ plan, steps }: StoredPlan, indexes: readonly number[]): PlannedChanges {
-  const selected = new Set(indexes)
-  const results = steps
-    .filter(({ step }) => selected.has(step.index) && !step.isUnchanged && !step.isOwnershipOnly)
-    .filter(({ step, request }) => step.method !== 'GET' && parseRequestPath(request)?.subresource === '')
-    .filter(({ request }) => !request.isRewrite)
-    .map(planned => ({ ...planned, change: toObjectChange(planned) }))
-  return {
-    context: plan.context,
-    changes: results.flatMap(({ change }) => change ?? []),
-    unpreviewed: results.flatMap(({ step: { kind, title }, request, change }) =>
-      change === null ? [{ kind, title, manifest: parseManifestBody(request) }] : [],
-    ),
-  }
-}
-
-function toObjectChange({ step, request, live, result }: PlannedStep): ObjectChange | null {
-  if (step.method === 'DELETE') return live === null ? null : { before: live, after: null }
-  const after = result ?? (live === null ? parseRequestBody(request) : null)
-  return isKubeObject(after) ? { before: live, after } : null
-}
-
-function parseManifestBody(request: PlannedStep['request']): KubeObject | null {
-  const body = parseRequestBody(request)
-  return isKubeObject(body) ? body : null
-}
-
-function isKubeObject(value: unknown): value is KubeObject {
-  return (
-    isMapping(value) &&
-    typeof value.kind === 'string' &&
-    typeof value.apiVersion === 'string' &&
-    isMapping(value.metadata)
-  )
 }

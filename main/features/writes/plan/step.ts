@@ -36,6 +36,7 @@ import { type DryRunResult, isDryRunRejection, readIfAllowed, sendDryRun } from 
 import { findImmutableChanges, parseImmutableErrors } from './immutable.ts'
 import { predictSecret, withoutOldSecretValues } from './lastApplied.ts'
 import { parseRequestBody, parseRequestPath } from './request.ts'
+import type { ReplicasPathLookup } from './scale.ts'
 import type { SchemaLookup } from './schemas.ts'
 
 /** A step and its unredacted data, which must stay in the main process. */
@@ -47,12 +48,15 @@ export interface PlannedStep {
   readonly result: KubeObject | null
   /** The workload, if the request writes its scale subresource. */
   readonly scaleTarget: KubeObject | null
+  /** The field of `scaleTarget` that the request writes, if it is known. */
+  readonly replicasPath: readonly string[] | null
 }
 
 export interface StepContext {
   readonly api: ApiClient
   readonly deps: WritesDependencies
   readonly getSchema: SchemaLookup
+  readonly getReplicasPath: ReplicasPathLookup
   readonly worker: ManifestWorker
   readonly signal: AbortSignal
   /** Limits the admission traces per plan, because each one evaluates the admission configuration. */
@@ -110,6 +114,7 @@ export async function planStep(
     live: outcome.live,
     result: outcome.result,
     scaleTarget: isScale ? await readIfAllowed(api, { ref: request.ref }, context.signal) : null,
+    replicasPath: isScale && request.ref ? await context.getReplicasPath(request.ref.resource) : null,
     step: {
       index,
       context: api.context,

@@ -209,7 +209,7 @@ function toResolvedObject(
 interface PlanContext
   extends WriteOptions,
     Pick<PlanParams, 'leave' | 'release'>,
-    Omit<StepContext, 'deps' | 'traceBudget'> {
+    Omit<StepContext, 'getReplicasPath' | 'deps' | 'traceBudget'> {
   readonly draftMetadata: DraftMetadata | null
 }
 
