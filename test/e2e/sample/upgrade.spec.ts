@@ -37,13 +37,13 @@ test('shows what an upgrade would break', async ({ page, open }, testInfo) => {
     await expect(crds.getByRole('status')).toHaveCount(0)
   })
 
-  await test.step('shows the same verdict and details in a review', async () => {
+  await test.step('shows the same verdict and details after a dry run', async () => {
     await runCommand(page, 'apply yaml')
     await page.getByRole('textbox', { name: 'Manifest' }).focus()
     await page.keyboard.insertText(sampleCrdUpgrade)
     await expect(page.getByText('Draft saved')).toBeVisible()
-    await page.keyboard.press('ControlOrMeta+s')
-    const impact = page.getByRole('dialog').getByRole('region', { name: 'Impact' })
+    await page.keyboard.press('ControlOrMeta+Enter')
+    const impact = page.getByRole('region', { name: 'Impact' })
     await expect(impact.getByRole('status')).toContainText('Breaks 3 of 5 objects')
     await expect(impact.getByRole('list', { name: 'Loses data' })).toContainText('spec.compression')
     await expectAccessible(page)
