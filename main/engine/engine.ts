@@ -134,7 +134,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
         info: { version, host, node: process.versions.node, platform, settingsFile, logFile },
         connectionStats: () =>
           contexts.stats().map(stats => ({ ...stats, fallback: watches.fallbackOf(stats.context) })),
-        openWatchCount: () => watches.openCount,
+        openWatchCount: () => watches.connectionCount,
         settings: () => settings.value.get(),
         contexts: () => getBundleContexts(kubeconfig, contexts),
         files: () => kubeconfig.list.get().files,

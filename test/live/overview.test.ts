@@ -1,6 +1,6 @@
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { Overview, StateCount } from '#shared/ipc/index.ts'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { type Cluster, startCluster, startProxy } from '../cluster/harness/index.ts'
 import { type RunningApp, startGatehouse } from './runningApp.ts'
 
 let cluster: Cluster
@@ -94,6 +94,31 @@ it("records a session's requests with status and audit ID, and its open streams"
   )
   expect(detail?.streams.every(({ isStream, totalMs }) => isStream && totalMs === null)).toBe(true)
   stream.close()
+})
+
+it('opens one watch per kind for Overview, and one more where it counts Table cells', async () => {
+  await using proxy = await startProxy(cluster)
+  const { client, openContext, stop } = await startGatehouse({ kubeconfig: proxy.kubeconfig })
+  onTestFinished(stop)
+  const { id: context } = await openContext()
+  await client.open('resources.namespaces', { context }).until(({ complete }) => complete)
+  // After a write, the later lists have a different resourceVersion than the open watches.
+  await cluster.kubectl(['create', 'configmap', 'unrelated'])
+  client.open('overview.view', { context })
+  client.open('overview.controlPlane', { context })
+  client.open('admission.webhooks', { context })
+  client.open('usage.cluster', { context })
+  await client.open('graph.problems', { context, isBackground: true }).until(({ complete }) => complete)
+  const getDuplicates = async (): Promise<readonly (string | undefined)[]> => {
+    const urls = (await proxy.stats()).watches.filter(url => url.includes('allowWatchBookmarks'))
+    const resources = urls.map(url => /(\w+)\?/.exec(url)?.[1])
+    return resources.filter((resource, index) => resources.indexOf(resource) < index).sort()
+  }
+  // On a slow machine, some watches merge only at their first bookmark, after a minute.
+  await expect
+    .poll(getDuplicates, { timeout: 90_000 })
+    .toEqual(['cronjobs', 'jobs', 'persistentvolumeclaims', 'pods'])
+  expect((await proxy.stats()).openWatches).toBeLessThanOrEqual(40)
 })
 
 const manifests = `

@@ -6,25 +6,27 @@ import type { WatchFallback } from '#shared/ipc/index.ts'
 import type { ProbeSource } from './bufferingDetector.ts'
 import { deliversEvents, detectMissedEvents } from './checks.ts'
 import { checkVersionReached } from './checkVersionReached.ts'
+import { CollectionRequests } from './collectionRequests.ts'
 import type { Step, WatchOutcome } from './decisions.ts'
-import { Decoder, getTotalCount, type WatchEvent } from './decode.ts'
+import { type Decoder, getTotalCount, type WatchEvent } from './decode.ts'
 import type { WatchDependencies } from './dependencies.ts'
+import type { ReflectorHandover } from './handover.ts'
 import type { MonitoredStream } from './heartbeat.ts'
 import { LineSplitter, LineTooLong } from './lines.ts'
 import type { PhaseTracker } from './phaseTracker.ts'
 import { StallGuard } from './stallGuard.ts'
 import {
   countRequest,
-  describeTarget,
   listRequest,
   type ObjectName,
   objectWatchRequest,
   shortWatchRequest,
   streamingListRequest,
+  targetKey,
   versionCheckRequest,
   watchRequest,
 } from './target.ts'
-import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
+import type { RequestFormat, WatchSink, WatchTarget } from './types.ts'
 import { connectionError, headerTimeoutReason, WatchConnection } from './watchConnection.ts'
 
 const pageSize = 500
@@ -44,10 +46,8 @@ const openingBrace = 0x7b
  */
 export class CollectionReader implements MonitoredStream, ProbeSource {
   readonly #api: ApiClient
-  readonly #target: WatchTarget
-  readonly #factory: StoreFactory<WatchStore>
-  readonly isBackground: boolean
-  readonly #store: WatchStore
+  readonly #requests: CollectionRequests
+  readonly #sink: WatchSink
   readonly #phases: PhaseTracker
   readonly #environment: WatchDependencies
   /** Aborts the current step's requests. */
@@ -62,7 +62,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   /** The resourceVersion to watch from; empty while there is no complete list. */
   version = ''
   lastByteAt = 0
-  #needsVersionCheck = false
+  /** The server may have been replaced, so the next watch verifies the resourceVersion. */
+  needsVersionCheck = false
   #headerTimeoutMs = watchHeaderTimeoutMs
   /** An existing object to watch when testing whether a proxy buffers events. */
   #probeObject: ObjectName | null = null
@@ -72,18 +73,20 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   constructor(
     api: ApiClient,
     target: WatchTarget,
-    factory: StoreFactory<WatchStore>,
-    store: WatchStore,
+    options: RequestFormat,
+    sink: WatchSink,
     phases: PhaseTracker,
     environment: WatchDependencies,
   ) {
     this.#api = api
-    this.#target = target
-    this.#factory = factory
-    this.isBackground = factory.isBackground === true
-    this.#store = store
+    this.#requests = new CollectionRequests(api, target, options)
+    this.#sink = sink
     this.#phases = phases
     this.#environment = environment
+  }
+
+  get isBackground(): boolean {
+    return this.#sink.isBackground
   }
 
   get isWatching(): boolean {
@@ -91,7 +94,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   get canProbe(): boolean {
-    const isWatchable = this.#api.find(this.#target.resource)?.verbs.includes('watch') ?? true
+    const isWatchable = this.#api.find(this.#requests.target.resource)?.verbs.includes('watch') ?? true
     return isWatchable && this.#probeObject !== null && this.version !== ''
   }
 
@@ -101,15 +104,33 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     this.#probeController = new AbortController()
     const combinedSignal = AbortSignal.any([signal, this.#probeController.signal])
     return this.#open(requestTimeoutMs, combinedSignal, requestSignal =>
-      objectWatchRequest(this.#requestOptions(requestSignal), probeObject),
+      objectWatchRequest(this.#requests.options(requestSignal), probeObject),
     )
       .then(connection => deliversEvents(connection, this.#environment.clock))
       .catch(() => false)
   }
 
-  /** The server may have been replaced, so the next watch verifies the resource version. */
-  requireVersionCheck(): void {
-    this.#needsVersionCheck = true
+  getHandover(): ReflectorHandover {
+    return {
+      target: this.#requests.target,
+      phases: this.#phases,
+      version: this.version,
+      needsVersionCheck: this.needsVersionCheck,
+      usedStreamingList: this.#usedStreamingList,
+      probeObject: this.#probeObject && {
+        namespace: this.#probeObject.namespace,
+        name: this.#probeObject.name,
+      },
+    }
+  }
+
+  resumeFrom(handover: ReflectorHandover): void {
+    this.version = handover.version
+    this.needsVersionCheck = handover.needsVersionCheck
+    this.#usedStreamingList = handover.usedStreamingList
+    // A narrower watch might not see the probe object's deletion.
+    if (targetKey(handover.target) === targetKey(this.#requests.target))
+      this.#probeObject = handover.probeObject
   }
 
   /** Returns the step's outcome and how long its connection was open. */
@@ -133,8 +154,9 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   onDeliveryChange(): void {
-    if (this.isWatching && this.#environment.buffering.state.get() === 'direct')
-      this.#markLive(this.#getFallback())
+    if (!this.isWatching || this.#environment.buffering.state.get() !== 'direct') return
+    this.#markLive(this.#getFallback())
+    this.#sink.onProgress()
   }
 
   async check(timeoutMs: number): Promise<'alive' | 'unresponsive'> {
@@ -143,7 +165,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     if (connection === null || version === '') return 'alive'
     try {
       const testWatch = await this.#open(timeoutMs, this.#lifetime.signal, signal =>
-        shortWatchRequest(this.#requestOptions(signal), version),
+        shortWatchRequest(this.#requests.options(signal), version),
       )
       // The headers show that the server is alive. Read the body in the background.
       void detectMissedEvents(testWatch, this.#environment.clock).then(hasMissed => {
@@ -196,9 +218,9 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       }
     } catch (error) {
       if (this.#interruption !== null) return this.#interruption
-      if (error instanceof LineTooLong) return this.#malformedOutcome(error.message)
+      if (error instanceof LineTooLong) return this.#requests.malformed(error.message)
       // Do not use the parser's message, which quotes untrusted response content.
-      if (error instanceof SyntaxError) return this.#malformedOutcome('invalid JSON')
+      if (error instanceof SyntaxError) return this.#requests.malformed('invalid JSON')
       if (!isAppError(error)) throw error
       if (error.body.reason === headerTimeoutReason) {
         if (step === 'stream') return { type: 'incompleteStream' }
@@ -216,12 +238,12 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     this.#probeObject = null
     this.#phases.startList()
     const countController = new AbortController()
-    if (this.#factory.format === 'table') void this.#fetchTotal(countController.signal)
+    if (this.#requests.isTable) void this.#fetchTotal(countController.signal)
     try {
       const connection = await this.#open(this.#streamTimeoutMs(), this.#stepController.signal, signal =>
-        streamingListRequest(this.#requestOptions(signal), this.#randomTimeoutSeconds()),
+        streamingListRequest(this.#requests.options(signal), this.#randomTimeoutSeconds()),
       )
-      this.#store.begin()
+      this.#sink.begin()
       return await this.#consume(connection)
     } finally {
       countController.abort()
@@ -231,14 +253,14 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   async #watch(): Promise<WatchOutcome> {
     const { version } = this
     const connection = await this.#open(this.#headerTimeoutMs, this.#stepController.signal, signal =>
-      watchRequest(this.#requestOptions(signal), version, this.#randomTimeoutSeconds()),
+      watchRequest(this.#requests.options(signal), version, this.#randomTimeoutSeconds()),
     )
     this.#headerTimeoutMs = watchHeaderTimeoutMs
     this.#markLive(this.#getFallback())
     // Delay the version check so that reconnecting watches finish their TLS handshakes first.
     const { clock, random } = this.#environment
     const delayMs = this.#now() - this.#startedAt + random() * versionCheckJitterMs
-    const timer = this.#needsVersionCheck
+    const timer = this.needsVersionCheck
       ? clock.after(delayMs, () => void this.#verifyVersion(connection, version))
       : null
     return this.#consume(connection).finally(() => timer?.cancel())
@@ -247,25 +269,26 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   async #verifyVersion(connection: WatchConnection, version: string): Promise<void> {
     // The new connection may pass through a different proxy.
     this.#environment.buffering.verify()
-    const request = versionCheckRequest(this.#requestOptions(this.#stepController.signal), version)
+    const request = versionCheckRequest(this.#requests.options(this.#stepController.signal), version)
     const isOpen = (): boolean => this.#connection === connection
     const result = await checkVersionReached(this.#api.session, this.#environment.clock, request, isOpen)
     if (result === 'unknown') return
-    this.#needsVersionCheck = false
+    this.needsVersionCheck = false
     if (result !== 'reached') connection.interrupt({ type: 'failed', error: result })
+    else if (isOpen()) this.#sink.onProgress()
   }
 
   async #list(step: 'pages' | 'poll'): Promise<WatchOutcome> {
     // Later polls refresh silently. Only the first list shows progress.
     const isQuiet = step === 'poll' && this.#phases.isSynced
     if (!isQuiet) this.#phases.startList()
-    const decoder = this.#createDecoder()
+    const decoder = this.#requests.createDecoder()
     let receivedCount = 0
     let version = ''
     this.version = ''
     this.#usedStreamingList = false
     this.#probeObject = null
-    this.#store.begin()
+    this.#sink.begin()
     const pages = listPages(async continueToken => {
       const response = await this.#api.session.request(this.#pageRequest(continueToken))
       this.#openedAt ??= this.#now()
@@ -273,11 +296,11 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       return { page, continue: page?.continue ?? '' }
     })
     for await (const { page } of pages) {
-      if (page === null) return this.#malformedOutcome('not a list')
-      if (page.unnamedCount > 0) return this.#malformedOutcome('the list has items without metadata')
-      if (page.columns !== null) this.#store.setColumns(page.columns)
+      if (page === null) return this.#requests.malformed('not a list')
+      if (page.unnamedCount > 0) return this.#requests.malformed('the list has items without metadata')
+      if (page.columns !== null) this.#sink.setColumns(page.columns)
       for (const item of page.items) {
-        this.#store.put(item)
+        this.#sink.put(item)
         if (this.#environment.timeSlicer.shouldYield()) await this.#environment.timeSlicer.pause()
         if (this.#isClosed) return { type: 'ended' }
       }
@@ -287,14 +310,14 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       version = page.version
     }
     this.version = version
-    this.#store.commit()
+    this.#sink.commit()
     this.#markLive(step === 'poll' ? 'polling' : this.#getFallback())
     return { type: 'listed' }
   }
 
   /** Reads a watch to its end. Without a version, it begins with the initial events. */
   async #consume(connection: WatchConnection): Promise<WatchOutcome> {
-    const decoder = this.#createDecoder()
+    const decoder = this.#requests.createDecoder()
     const lines = new LineSplitter()
     this.#connection = connection
     this.lastByteAt = this.#now()
@@ -305,6 +328,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     let isInitialList = this.version === ''
     try {
       for (;;) {
+        if (this.version !== '') this.#sink.onProgress()
         if (this.version === '') guard.startTimer('initialEvents')
         else if (lines.hasPartialLine) guard.startTimer('restOfLine')
         const chunk = await connection.next()
@@ -328,8 +352,9 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     } catch (error) {
       if (error instanceof LineTooLong) throw error
       this.#phases.markUpToDate()
-      this.#needsVersionCheck = true
-      return { type: 'disconnected', error: connectionError(error, this.#api.session, this.#describeWatch()) }
+      this.needsVersionCheck = true
+      const purpose = `watch ${this.#requests.description}`
+      return { type: 'disconnected', error: connectionError(error, this.#api.session, purpose) }
     } finally {
       guard.cancel()
       this.#connection = null
@@ -356,25 +381,25 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   #applyEvent(event: WatchEvent): WatchOutcome | null {
     switch (event.type) {
       case 'columns':
-        this.#store.setColumns(event.columns)
+        this.#sink.setColumns(event.columns)
         return null
       case 'put':
         this.#probeObject ??= event.item
-        this.#store.put(event.item)
+        this.#sink.put(event.item)
         return this.#advanceVersion(event.item.version)
       case 'remove':
         if (this.#probeObject?.name === event.item.name) {
           this.#probeObject = null
           this.#probeController?.abort()
         }
-        this.#store.remove(event.item.namespace, event.item.name)
+        this.#sink.remove(event.item)
         return this.#advanceVersion(event.item.version)
       case 'bookmark':
         return this.#handleBookmark(event.version, event.endsInitialEvents)
       case 'error':
-        return { type: 'failed', error: this.#withContext(event.error) }
+        return { type: 'failed', error: this.#requests.withContext(event.error) }
       case 'malformed':
-        return this.#malformedOutcome(event.reason)
+        return this.#requests.malformed(event.reason)
     }
   }
 
@@ -386,10 +411,11 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   #handleBookmark(version: string, endsInitialEvents: boolean): WatchOutcome | null {
-    if (version === '') return this.#malformedOutcome('a bookmark has no resourceVersion')
+    if (version === '') return this.#requests.malformed('a bookmark has no resourceVersion')
     if (this.version === '') {
       if (!endsInitialEvents) return null
-      this.#store.commit()
+      this.needsVersionCheck = false
+      this.#sink.commit()
     }
     this.version = version
     return null
@@ -400,7 +426,10 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     else {
       const message = 'The watch stopped in the middle of an event.'
       this.#environment.buffering.verify()
-      connection.interrupt({ type: 'stalled', error: this.#withContext({ kind: 'unreachable', message }) })
+      connection.interrupt({
+        type: 'stalled',
+        error: this.#requests.withContext({ kind: 'unreachable', message }),
+      })
     }
   }
 
@@ -424,13 +453,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   /** Fetches the total for the progress indicator, on a best-effort basis. */
   async #fetchTotal(signal: AbortSignal): Promise<void> {
     try {
-      const response = await this.#api.session.request(countRequest(this.#requestOptions(signal)))
-      const page = this.#createDecoder().decodePage(await response.json())
+      const response = await this.#api.session.request(countRequest(this.#requests.options(signal)))
+      const page = this.#requests.createDecoder().decodePage(await response.json())
       // `remainingItemCount` is omitted with selectors, and when there is only one page.
       if (page?.remaining == null || signal.aborted || this.version !== '') return
       this.#phases.reportProgress(this.#itemCount, page.remaining + 1)
     } catch (error) {
-      if (!signal.aborted) this.#environment.log('info', `cannot count ${this.#describeTarget()}`, error)
+      if (!signal.aborted) this.#environment.log('info', `cannot count ${this.#requests.description}`, error)
     }
   }
 
@@ -443,14 +472,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   #pageRequest(continueToken: string): ApiRequest {
-    const request = listRequest(this.#requestOptions(this.#stepController.signal), pageSize, continueToken)
+    const request = listRequest(this.#requests.options(this.#stepController.signal), pageSize, continueToken)
     return { ...request, idleTimeoutMs: requestTimeoutMs }
-  }
-
-  #requestOptions(signal: AbortSignal) {
-    const { format, needsRowObjects } = this.#factory
-    const hasRowObjects = needsRowObjects?.(this.#target.resource) === true
-    return { target: this.#target, format, hasRowObjects, isNamespaced: this.#isNamespaced(), signal }
   }
 
   /** 30 to 60 minutes, like the server's own default, so that renewals are rare and spread out. */
@@ -458,41 +481,11 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     return Math.round(1800 + 1800 * this.#environment.random())
   }
 
-  #createDecoder(): Decoder {
-    const { resource, namespace } = this.#target
-    return new Decoder(this.#factory.format, this.#target, this.#api.find(resource)?.kind ?? '', {
-      ...(this.#factory.needsRowObjects?.(resource) ? { keepRowObjects: true } : this.#factory),
-      // Across namespaces, a name alone does not identify an object.
-      allowBareRows: namespace !== '' || !this.#isNamespaced(),
-    })
-  }
-
-  #isNamespaced(): boolean {
-    return this.#api.find(this.#target.resource)?.namespaced ?? true
-  }
-
-  #describeTarget(): string {
-    return describeTarget(this.#target, this.#isNamespaced())
-  }
-
-  #describeWatch(): string {
-    return `watch ${this.#describeTarget()}`
-  }
-
-  #malformedOutcome(reason: string): WatchOutcome {
-    const message = `Invalid response from the API server (${reason}). Reloading the list.`
-    return { type: 'malformed', error: this.#withContext({ kind: 'serverFault', message }) }
-  }
-
   /** @param rest the bytes after the last newline */
   #getEndOutcome(rest: Buffer): WatchOutcome {
     if (rest.length === 0) return { type: this.version === '' ? 'incompleteStream' : 'ended' }
-    if (rest[0] !== openingBrace) return this.#malformedOutcome('invalid JSON at the end of the stream')
+    if (rest[0] !== openingBrace) return this.#requests.malformed('invalid JSON at the end of the stream')
     const message = 'The connection was lost in the middle of a watch event.'
-    return { type: 'disconnected', error: this.#withContext({ kind: 'unreachable', message }) }
-  }
-
-  #withContext(error: AppErrorBody): AppErrorBody {
-    return { context: this.#api.context, resource: this.#describeWatch(), ...error }
+    return { type: 'disconnected', error: this.#requests.withContext({ kind: 'unreachable', message }) }
   }
 }

@@ -178,7 +178,7 @@ export class Decoder {
       ...this.#getTypeMeta(value),
       ...this.#maskMessages(value),
       ...this.#getTypeMeta(value),
-      metadata: this.#trimMetadata(value.metadata),
+      metadata: this.#format === 'objects' ? value.metadata : trimMetadata(value.metadata),
     } as KubeObject
     return this.#format === 'table'
       ? { ...item, cells: this.#printer?.cells(object) ?? [], object: this.#keepRowObjects ? object : null }
@@ -192,14 +192,20 @@ export class Decoder {
       ? { apiVersion: value.apiVersion, kind: String(value.kind) }
       : { apiVersion: this.#apiVersion, kind: this.#kind }
   }
+}
 
-  #trimMetadata(metadata: Fields): ObjectMeta {
-    if (this.#format === 'objects') return metadata as unknown as ObjectMeta
-    const { managedFields: _, ...rest } = metadata
-    if (!isMapping(rest.annotations)) return rest as unknown as ObjectMeta
-    const { 'kubectl.kubernetes.io/last-applied-configuration': __, ...annotations } = rest.annotations
-    return { ...rest, annotations } as unknown as ObjectMeta
-  }
+function trimMetadata(metadata: Fields): ObjectMeta {
+  const { managedFields: _, ...rest } = metadata
+  if (!isMapping(rest.annotations)) return rest as unknown as ObjectMeta
+  const { 'kubectl.kubernetes.io/last-applied-configuration': __, ...annotations } = rest.annotations
+  return { ...rest, annotations } as unknown as ObjectMeta
+}
+
+/** Reduces a whole object to what a metadata watch would deliver. */
+export function toMetadataItem(item: ReceivedItem): ReceivedItem {
+  if (item.object === null) return item
+  const { apiVersion, kind, metadata } = item.object
+  return { ...item, object: { apiVersion, kind, metadata: trimMetadata({ ...metadata }) } }
 }
 
 /** Custom resources can have the kind Table too, for example in DynamoDB controllers. */

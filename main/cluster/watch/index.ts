@@ -1,6 +1,6 @@
 /**
- * Keeps collections in sync with the cluster. One reflector lists and watches each combination of context,
- * resource, namespace and selectors. Errors map to phases:
+ * Keeps collections in sync with the cluster. Each store lists its own objects, then shares a watch with the
+ * other stores of its resource where possible (see `ResourceFeeds`). Errors map to phases:
  * - 401 waits for a login.
  * - 403 reports the denial and the namespaces that are readable.
  * - 404 means that the kind was removed.

@@ -12,6 +12,7 @@ export class PhaseTracker {
   readonly #clock: Clock
   readonly #phase = new Observable<SourcePhase>({ phase: 'waiting' })
   #staleTimer: Timer | null = null
+  #pendingStale: StatusUpdate | null = null
   #lastProgressAt = Number.NEGATIVE_INFINITY
   #receivedCount = 0
   #total: number | null = null
@@ -20,9 +21,15 @@ export class PhaseTracker {
   /** True once the first list has completed. */
   isSynced = false
 
-  constructor(clock: Clock) {
+  /** @param previous the tracker of the watch that this one continues */
+  constructor(clock: Clock, previous?: PhaseTracker) {
     this.#clock = clock
     this.#upToDateAt = clock.now()
+    if (previous === undefined) return
+    this.#upToDateAt = previous.#upToDateAt
+    this.isSynced = previous.isSynced
+    this.#phase.set(previous.#phase.get())
+    if (previous.#pendingStale !== null) this.apply(previous.#pendingStale, null)
   }
 
   get observable(): ReadonlyObservable<SourcePhase> {
@@ -87,6 +94,7 @@ export class PhaseTracker {
       case 'keep':
         return
       case 'pendingStale':
+        this.#pendingStale = update
         this.#staleTimer?.cancel()
         this.#staleTimer = this.#clock.after(staleGraceMs, () => this.#setStale(update.error, null))
         return
@@ -123,6 +131,7 @@ export class PhaseTracker {
   close(): void {
     this.#staleTimer?.cancel()
     this.#staleTimer = null
+    this.#pendingStale = null
   }
 
   /** Before the first list completes there are no stale rows, so report a failure. */

@@ -11,9 +11,10 @@ import {
   type WatchOutcome,
 } from './decisions.ts'
 import type { WatchDependencies } from './dependencies.ts'
+import type { ReflectorHandover } from './handover.ts'
 import { PhaseTracker } from './phaseTracker.ts'
 import { describeTarget } from './target.ts'
-import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
+import type { RequestFormat, WatchSink, WatchTarget } from './types.ts'
 import { WakeSignal } from './wakeSignal.ts'
 
 /** A wake-up, such as a system resume, restarts requests unless they are younger than this. */
@@ -34,7 +35,7 @@ const reconnectBackoff = { initialMs: 300, factor: 2, maxMs: 30_000, jitter: 0.5
 export class Reflector {
   readonly #api: ApiClient
   readonly #target: WatchTarget
-  readonly #store: WatchStore
+  readonly #sink: WatchSink
   readonly #environment: WatchDependencies
   readonly #phaseTracker: PhaseTracker
   readonly #reader: CollectionReader
@@ -57,16 +58,18 @@ export class Reflector {
   constructor(
     api: ApiClient,
     target: WatchTarget,
-    factory: StoreFactory<WatchStore>,
-    store: WatchStore,
+    options: RequestFormat,
+    sink: WatchSink,
     environment: WatchDependencies,
+    handover?: ReflectorHandover,
   ) {
     this.#api = api
     this.#target = target
-    this.#store = store
+    this.#sink = sink
     this.#environment = environment
-    this.#phaseTracker = new PhaseTracker(environment.clock)
-    this.#reader = new CollectionReader(api, target, factory, store, this.#phaseTracker, environment)
+    this.#phaseTracker = new PhaseTracker(environment.clock, handover?.phases)
+    this.#reader = new CollectionReader(api, target, options, sink, this.#phaseTracker, environment)
+    if (handover !== undefined) this.#reader.resumeFrom(handover)
     this.#retrySignal = new WakeSignal(environment.clock)
     this.#sessionSignal = new WakeSignal(environment.clock)
     this.#sessionPhase = api.session.state.get().phase
@@ -90,6 +93,22 @@ export class Reflector {
     return this.#phaseTracker.isSynced
   }
 
+  /** The resourceVersion of the last applied event. Empty while there is no complete list. */
+  get version(): string {
+    return this.#reader.version
+  }
+
+  /** True if events are arriving, and there is no reason to doubt `version`. */
+  get isCurrent(): boolean {
+    const status = this.phase.get()
+    if (status.phase !== 'live' || this.#reader.needsVersionCheck) return false
+    return status.fallback === undefined || status.fallback === 'listWatch'
+  }
+
+  getHandover(): ReflectorHandover {
+    return this.#reader.getHandover()
+  }
+
   close(): void {
     this.#isClosed = true
     for (const unsubscribe of this.#subscriptions) unsubscribe()
@@ -102,7 +121,7 @@ export class Reflector {
 
   async #run(): Promise<void> {
     let state = this.#initialState()
-    let step = getFirstStep(state)
+    let step = this.version === '' ? getFirstStep(state) : 'watch'
     while (!this.#isClosed) {
       await this.#waitForSession()
       if (this.#isClosed) return
@@ -166,7 +185,7 @@ export class Reflector {
     const delayMs = this.#getDelayMs(wait)
     const retryAt = Number.isFinite(delayMs) ? this.#environment.clock.now() + delayMs : null
     this.#phaseTracker.apply(status, retryAt)
-    if (status.type === 'kindNotFound') this.#store.clear()
+    if (status.type === 'kindNotFound') this.#sink.clear()
     if (status.type === 'denied') void this.#findReadableNamespaces(this.#api.session.knownNamespaces())
     if (wait.type === 'recheck') await this.#waitForRecheck(delayMs)
     else if (delayMs > 0) await this.#retrySignal.wait(delayMs)
@@ -246,7 +265,7 @@ export class Reflector {
 
   #handleWakeUp(): void {
     this.#wakeCount++
-    this.#reader.requireVersionCheck()
+    this.#reader.needsVersionCheck = true
     this.#reader.interrupt({ type: 'resumed' }, minInterruptAgeMs)
     this.#retrySignal.notify()
   }
@@ -257,7 +276,7 @@ export class Reflector {
    */
   #onSessionChange(phase: SessionPhase): void {
     const hasChanged = phase !== this.#sessionPhase
-    if (phase === 'unreachable' || phase === 'connecting') this.#reader.requireVersionCheck()
+    if (phase === 'unreachable' || phase === 'connecting') this.#reader.needsVersionCheck = true
     if (phase !== 'ready') this.#environment.buffering.stop()
     this.#sessionPhase = phase
     this.#sessionSignal.notify()

@@ -1,5 +1,6 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
+import { resourceKey } from '#shared/kube/index.ts'
 import type { ReceivedItem, WatchFormat, WatchTarget } from './types.ts'
 
 /** `pods in namespace shop`, `pods in all namespaces`, `nodes`. */
@@ -7,6 +8,10 @@ export function describeTarget({ resource, namespace }: WatchTarget, isNamespace
   const name = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
   if (namespace !== '') return `${name} in namespace ${namespace}`
   return isNamespaced ? `${name} in all namespaces` : name
+}
+
+export function targetKey({ resource, namespace, labelSelector, fieldSelector }: WatchTarget): string {
+  return JSON.stringify([resourceKey(resource), namespace, labelSelector, fieldSelector])
 }
 
 /** Always includes plain JSON, because some aggregated API servers support nothing else. */
@@ -23,7 +28,7 @@ export function getAcceptHeader(format: WatchFormat, verb: 'list' | 'watch'): st
   }
 }
 
-interface RequestOptions {
+export interface RequestOptions {
   readonly target: WatchTarget
   readonly format: WatchFormat
   readonly hasRowObjects?: boolean

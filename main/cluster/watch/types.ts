@@ -4,7 +4,6 @@ import type { SourcePhase, WatchFallback } from '#shared/ipc/index.ts'
 import type { KubeObject, Resource } from '#shared/kube/index.ts'
 import type { PrintedColumn } from '#shared/printing/printer.ts'
 
-/** Equal targets in one context share a watch. */
 export interface WatchTarget {
   readonly resource: Resource
   /** Empty for all namespaces or a cluster-scoped kind. */
@@ -39,10 +38,12 @@ export interface Changes {
 export interface Watches {
   /** @param format `objects` for full objects, or `metadata` for PartialObjectMetadata */
   objects(api: ApiClient, target: WatchTarget, format: 'objects' | 'metadata'): ObjectWatch
-  /** Returns a custom store, backed by a watch that equal targets share. */
+  /** Returns a custom store, which callers with the same factory and an equal target share. */
   share<S extends WatchStore>(api: ApiClient, target: WatchTarget, factory: StoreFactory<S>): SharedWatch<S>
-  /** Number of open watches, for diagnostics and leak tests. */
+  /** Number of stores in use, for leak tests. */
   readonly openCount: number
+  /** Number of watches that feed those stores. */
+  readonly connectionCount: number
   /** The fallback that a context's watches use, or undefined if all use streaming lists. */
   fallbackOf(context: string): WatchFallback | undefined
 }
@@ -85,6 +86,14 @@ export interface WatchStore {
   clear(): void
 }
 
+/** Receives the results of one reflector. */
+export interface WatchSink extends Omit<WatchStore, 'remove'> {
+  readonly isBackground: boolean
+  remove(item: ReceivedItem): void
+  /** Called when an open watch has applied all the events that it has received. */
+  onProgress(): void
+}
+
 export interface DecodeOptions {
   /** Parses integers beyond 2^53 as bigints. Needed for objects that are printed or written back. */
   readonly preserveBigInts?: boolean
@@ -96,13 +105,17 @@ export interface DecodeOptions {
   readonly allowBareRows?: boolean
 }
 
-/** A store factory. Watches are shared only between users of the same factory instance. */
-export interface StoreFactory<S extends WatchStore> extends DecodeOptions {
+/** How objects are requested and decoded. */
+export interface RequestFormat extends DecodeOptions {
   readonly format: WatchFormat
   /** True if no view displays the objects, so they can be checked and polled less often. */
   readonly isBackground?: boolean
   /** Whether the Table rows of this resource should come with their full objects. */
   readonly needsRowObjects?: (resource: Resource) => boolean
+}
+
+/** Stores are shared only between users of the same factory instance. */
+export interface StoreFactory<S extends WatchStore> extends RequestFormat {
   create(api: ApiClient, target: WatchTarget): S
 }
 

@@ -1,19 +1,25 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { TimeSlicer } from '#main/platform/workers/timeSlicer.ts'
-import { getOrCreate } from '#shared/async/index.ts'
-import type { WatchFallback } from '#shared/ipc/index.ts'
+import { getOrCreate, Observable } from '#shared/async/index.ts'
+import type { SourcePhase, WatchFallback } from '#shared/ipc/index.ts'
 import { resourceKey } from '#shared/kube/index.ts'
 import { BufferingDetector } from './bufferingDetector.ts'
+import { createQuery, isShareable } from './coverage.ts'
 import type { WatchDependencies } from './dependencies.ts'
+import type { Subscriber } from './feed.ts'
 import { Heartbeat } from './heartbeat.ts'
 import { metadataStoreFactory, ObjectWatchHandle, objectStoreFactory } from './objectStore.ts'
-import { Reflector } from './reflector.ts'
+import { ResourceFeeds } from './resourceFeeds.ts'
+import { targetKey } from './target.ts'
 import type { SharedWatch, StoreFactory, Watches, WatchStore, WatchTarget } from './types.ts'
 
-interface Entry {
-  readonly store: WatchStore
-  readonly reflector: Reflector
+interface Entry extends Subscriber {
   refCount: number
+}
+
+interface ClientWatches {
+  readonly deps: WatchDependencies
+  readonly feedsByResource: Map<string, ResourceFeeds>
 }
 
 export function createWatches(options: Pick<WatchDependencies, 'clock' | 'random' | 'log'>): Watches {
@@ -24,7 +30,7 @@ type SharedDependencies = Omit<WatchDependencies, 'heartbeat' | 'buffering'>
 
 class WatchRegistry implements Watches {
   readonly #sharedDeps: SharedDependencies
-  readonly #depsByClient = new WeakMap<ApiClient, WatchDependencies>()
+  readonly #clients = new WeakMap<ApiClient, ClientWatches>()
   /** Keyed by client, because a reopened context has a new client. */
   readonly #byClient = new Map<ApiClient, Map<StoreFactory<WatchStore>, Map<string, Entry>>>()
 
@@ -44,18 +50,37 @@ class WatchRegistry implements Watches {
     return count
   }
 
+  get connectionCount(): number {
+    let count = 0
+    for (const api of this.#byClient.keys())
+      for (const feeds of this.#getClient(api).feedsByResource.values()) count += feeds.size
+    return count
+  }
+
   share<S extends WatchStore>(api: ApiClient, target: WatchTarget, factory: StoreFactory<S>): SharedWatch<S> {
     const entries = this.#getOrCreateEntries(api, factory)
     const key = targetKey(target)
-    const entry = getOrCreate(entries, key, () => {
-      const store = factory.create(api, target)
-      const reflector = new Reflector(api, target, factory, store, this.#getClientDeps(api))
-      return { store, reflector, refCount: 0 }
-    })
+    const { deps, feedsByResource } = this.#getClient(api)
+    const feeds = getOrCreate(
+      feedsByResource,
+      resourceKey(target.resource),
+      () => new ResourceFeeds(api, deps),
+    )
+    const entry = getOrCreate(entries, key, () => ({
+      query: createQuery(target, factory),
+      store: factory.create(api, target),
+      phase: new Observable<SourcePhase>({ phase: 'waiting' }),
+      isSynced: false,
+      canShare: isShareable(factory),
+      appliedVersion: '',
+      refCount: 0,
+    }))
+    if (entry.refCount === 0) feeds.add(entry)
     entry.refCount++
     return createHandle(entry as Entry & { readonly store: S }, () => {
       entries.delete(key)
       this.#removeIfEmpty(api, factory)
+      feeds.remove(entry)
     })
   }
 
@@ -63,18 +88,21 @@ class WatchRegistry implements Watches {
     const phases = [...this.#byClient]
       .flatMap(([api, factories]) => (api.context === context ? [...factories] : []))
       .flatMap(([factory, entries]) => (factory.isBackground ? [] : [...entries.values()]))
-      .map(({ reflector }) => reflector.phase.get())
+      .map(({ phase }) => phase.get())
     return (['polling', 'listWatch'] as const).find(fallback =>
       phases.some(phase => phase.phase === 'live' && phase.fallback === fallback),
     )
   }
 
-  #getClientDeps(api: ApiClient): WatchDependencies {
+  #getClient(api: ApiClient): ClientWatches {
     const { clock, random } = this.#sharedDeps
-    return getOrCreate(this.#depsByClient, api, () => ({
-      ...this.#sharedDeps,
-      heartbeat: new Heartbeat(api.session, clock, random),
-      buffering: new BufferingDetector(clock),
+    return getOrCreate(this.#clients, api, () => ({
+      deps: {
+        ...this.#sharedDeps,
+        heartbeat: new Heartbeat(api.session, clock, random),
+        buffering: new BufferingDetector(clock),
+      },
+      feedsByResource: new Map<string, ResourceFeeds>(),
     }))
   }
 
@@ -101,21 +129,15 @@ function createHandle<S extends WatchStore>(
   let isReleased = false
   return {
     store: entry.store,
-    phase: entry.reflector.phase,
+    phase: entry.phase,
     get isSynced() {
-      return entry.reflector.isSynced
+      return entry.isSynced
     },
     release: () => {
       if (isReleased) return
       isReleased = true
       entry.refCount--
-      if (entry.refCount > 0) return
-      entry.reflector.close()
-      onClose()
+      if (entry.refCount === 0) onClose()
     },
   }
-}
-
-function targetKey({ resource, namespace, labelSelector, fieldSelector }: WatchTarget): string {
-  return JSON.stringify([resourceKey(resource), namespace, labelSelector, fieldSelector])
 }

@@ -40,6 +40,7 @@ class ManualClock implements Clock {
 class FakeWatches implements Watches {
   fallbackOf = (): undefined => undefined
   readonly openCount = 0
+  readonly connectionCount = 0
   readonly stores = new Map<string, RowStore>()
   readonly phases = new Map<string, Observable<SourcePhase>>()
   objects = (): never => {

@@ -1,0 +1,55 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { WatchOutcome } from './decisions.ts'
+import { Decoder } from './decode.ts'
+import { describeTarget, type RequestOptions } from './target.ts'
+import type { RequestFormat, WatchTarget } from './types.ts'
+
+/** The request options, decoders and error context of one collection, according to current discovery. */
+export class CollectionRequests {
+  readonly target: WatchTarget
+  readonly #api: ApiClient
+  readonly #format: RequestFormat
+
+  constructor(api: ApiClient, target: WatchTarget, format: RequestFormat) {
+    this.target = target
+    this.#api = api
+    this.#format = format
+  }
+
+  get isTable(): boolean {
+    return this.#format.format === 'table'
+  }
+
+  get description(): string {
+    return describeTarget(this.target, this.#isNamespaced)
+  }
+
+  options(signal: AbortSignal): RequestOptions {
+    const { format, needsRowObjects } = this.#format
+    const hasRowObjects = needsRowObjects?.(this.target.resource) === true
+    return { target: this.target, format, hasRowObjects, isNamespaced: this.#isNamespaced, signal }
+  }
+
+  createDecoder(): Decoder {
+    const { resource, namespace } = this.target
+    return new Decoder(this.#format.format, this.target, this.#api.find(resource)?.kind ?? '', {
+      ...(this.#format.needsRowObjects?.(resource) ? { keepRowObjects: true } : this.#format),
+      // Across namespaces, a name alone does not identify an object.
+      allowBareRows: namespace !== '' || !this.#isNamespaced,
+    })
+  }
+
+  malformed(reason: string): WatchOutcome {
+    const message = `Invalid response from the API server (${reason}). Reloading the list.`
+    return { type: 'malformed', error: this.withContext({ kind: 'serverFault', message }) }
+  }
+
+  withContext(error: AppErrorBody): AppErrorBody {
+    return { context: this.#api.context, resource: `watch ${this.description}`, ...error }
+  }
+
+  get #isNamespaced(): boolean {
+    return this.#api.find(this.target.resource)?.namespaced ?? true
+  }
+}
