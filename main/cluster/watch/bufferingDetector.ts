@@ -24,6 +24,7 @@ export class BufferingDetector {
   readonly #clock: Clock
   readonly #sources = new Set<ProbeSource>()
   #probe: AbortController | null = null
+  #probeSource: ProbeSource | null = null
   #deadline: Timer | null = null
   #nextProbe: Timer | null = null
   #streamFailedAt = Number.NEGATIVE_INFINITY
@@ -52,6 +53,10 @@ export class BufferingDetector {
   remove(source: ProbeSource): void {
     this.#sources.delete(source)
     if (this.#sources.size === 0) this.stop()
+    if (source !== this.#probeSource) return
+    // A closed source cannot report that its probe object was deleted, and the silence would look like buffering.
+    this.stop()
+    this.verify()
   }
 
   recordStreamSuccess(): void {
@@ -82,6 +87,7 @@ export class BufferingDetector {
     this.#sources.add(source)
     const probe = new AbortController()
     this.#probe = probe
+    this.#probeSource = source
     this.#scheduleProbe(probeTimeoutMs)
     const isDirect = await source.probe(probe.signal)
     if (probe.signal.aborted) return
@@ -111,6 +117,7 @@ export class BufferingDetector {
     this.#deadline?.cancel()
     this.#nextProbe?.cancel()
     this.#probe = null
+    this.#probeSource = null
     this.#deadline = null
     this.#failureCount = 0
   }

@@ -234,6 +234,18 @@ test('delivers an event during which another reader leaves', async () => {
   expectCurrent(narrow)
 })
 
+test('does not start polling if a watch closes while its deleted object is used as a probe', async () => {
+  const probed = join({ namespace: 'shop' })
+  const other = join({ namespace: 'lab' })
+  await settle()
+  server.write('shop', 'a', null)
+  for (const watch of server.watches) server.disconnect(watch)
+  await vi.advanceTimersByTimeAsync(1000)
+  leave(probed)
+  await settle(20)
+  expect(other.watch.phase.get()).toEqual({ phase: 'live' })
+})
+
 test('keeps other stores live if one store throws', async () => {
   const broken = join()
   const healthy = join()
