@@ -69,5 +69,7 @@ export async function readCluster({ api, runJob }: Cluster, query: Query): Promi
   )
   if (system !== null && !system.metadata.managedFields)
     incomplete.push('Objects have no managedFields. Export snapshots with --show-managed-fields.')
+  // Lists finish in any order, which must not decide the order of changes within one second.
+  facts.sort((a, b) => a.object.kind.localeCompare(b.object.kind))
   return { changes: foldFacts(facts), incomplete }
 }
