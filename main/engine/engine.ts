@@ -13,6 +13,7 @@ import {
   createTraceService,
   findAdmissionChanges,
   previewPods,
+  readAdmissionRules,
   readLoaded,
   type TraceService,
 } from '#main/features/admission/index.ts'
@@ -87,7 +88,12 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const writeServices = createWriteServices(services, objects, traces)
   const helm = createHelm(services)
   const views = createViewHandlers(services, traces, helm, streams.openPort)
-  const upgrade = createUpgrade({ ...services, views, readReleaseObjects: helm.readObjects })
+  const upgrade = createUpgrade({
+    ...services,
+    views,
+    readAdmissionRules,
+    readReleaseObjects: helm.readObjects,
+  })
   const timeline = createTimeline(services, options.isRecording)
   const unwatchSettings = settings.watch()
   const { version, host } = options

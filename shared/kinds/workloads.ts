@@ -69,9 +69,14 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
     add('mounts', kinds.volumeClaim, at(volume, 'persistentVolumeClaim'), 'claimName')
     if (object.kind === 'Pod' && at(volume, 'ephemeral') !== undefined)
       add('mounts', kinds.volumeClaim, { name: `${object.metadata.name}-${textAt(volume, 'name')}` })
-    // Every Pod gets this volume for its ServiceAccount token.
-    if (textAt(volume, 'name').startsWith('kube-api-access-')) continue
+    const isTokenVolume = textAt(volume, 'name').startsWith('kube-api-access-')
     for (const source of listAt(volume, 'projected', 'sources')) {
+      // Every Pod gets the cluster's CA this way, and the control plane restores that ConfigMap.
+      if (
+        isTokenVolume &&
+        /^(kube-root|openshift-service)-ca\.crt$/.test(textAt(source, 'configMap', 'name'))
+      )
+        continue
       add('mounts', kinds.configMap, at(source, 'configMap'), 'name', usage)
       add('mounts', kinds.secret, at(source, 'secret'), 'name', usage)
     }

@@ -161,6 +161,16 @@ describe('CRD upgrades', () => {
     },
   )
 
+  it('does not blame a policy that the same plan repairs', async () => {
+    const repaired = boundPolicy('color', createRule(['v1beta1', 'v1']), { expression: 'true' })
+    const diff = async (...objects: object[]) =>
+      (await gatehouse('diff --force-conflicts -f -', withoutColor, ...objects)).stderr
+    expect(await diff()).toContain('The policy reads spec.color')
+    const output = await diff(...repaired)
+    expect(output).toContain('Breaks 1 of 2 objects')
+    expect(output).not.toContain('The policy reads spec.color')
+  })
+
   it('is unknown without permissions', async () => {
     expect(await check('-f - --as nobody', withoutColor)).toMatchObject({
       code: 3,

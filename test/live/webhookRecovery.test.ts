@@ -4,11 +4,18 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { at, listAt } from '#shared/kube/index.ts'
+import { at, fieldsOf, listAt } from '#shared/kube/index.ts'
 import { type Cluster, startCluster, startProxy } from '../cluster/harness/index.ts'
 import { Api, collectionPath, pathOf, retry } from '../support/platform/api.ts'
 import { type Backends, hosts, startBackends } from '../support/platform/backends.ts'
-import { container, object, rule, validatingConfiguration, webhook } from '../support/platform/objects.ts'
+import {
+  container,
+  deployment,
+  object,
+  rule,
+  validatingConfiguration,
+  webhook,
+} from '../support/platform/objects.ts'
 import { seededRandom } from '../support/random.ts'
 import { isSoak } from '../support/soak.ts'
 import { warmCli } from '../support/warmCli.ts'
@@ -28,6 +35,8 @@ const services = Object.values(hosts).map(host => {
   const [name = '', namespace = ''] = host.split('.')
   return { name, namespace }
 })
+const labels = { app: 'hook', tier: 'system' }
+const ownerUids = new Map<string, string | undefined>()
 let folder: string
 let backends: Backends
 let cluster: Cluster
@@ -42,6 +51,9 @@ beforeAll(async () => {
   nodes = (await api.list('/api/v1/nodes')).slice(0, 2).map(({ metadata }) => metadata.name)
   for (const { namespace, name } of services) {
     await api.create(object('v1', 'Namespace', namespace))
+    const owner = deployment(`${namespace}/hook`, {}, labels)
+    const { metadata } = await api.create({ ...owner, spec: { ...fieldsOf(owner.spec), replicas: 0 } })
+    ownerUids.set(namespace, metadata.uid)
     await api.create(
       object('v1', 'Service', `${namespace}/${name}`, {
         spec: { selector: { app: 'hook' }, ports: [{ port: 443, targetPort: 8443 }] },
@@ -56,20 +68,14 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** The test is their controller, so that no replacement races with the removal of an endpoint. */
+/** Their owner only supplies the template. The test creates them, so that no replacement races with the removal of an endpoint. */
 function podsOf({ namespace, nodes }: Hook, onNode?: string) {
   const ownerReferences = [
     { apiVersion: 'example.com/v1', kind: 'Test', name: 'a', uid: 'a', controller: true },
   ]
   return nodes.flatMap((nodeName, index) => {
     const spec = { nodeName, terminationGracePeriodSeconds: 0, containers: [container] }
-    const pod = object(
-      'v1',
-      'Pod',
-      `${namespace}/hook-${index}`,
-      { spec },
-      { labels: { app: 'hook', tier: 'system' }, ownerReferences },
-    )
+    const pod = object('v1', 'Pod', `${namespace}/hook-${index}`, { spec }, { labels, ownerReferences })
     return onNode === undefined || onNode === nodeName ? [pod] : []
   })
 }

@@ -81,6 +81,11 @@ export class KindWatch<Summary> {
     )
   }
 
+  /** Whether a whole list has ever arrived. A watch can become stale before that. */
+  get isSynced(): boolean {
+    return this.#primary?.watch.isSynced === true
+  }
+
   get summaries(): readonly Summary[] {
     return this.stores.flatMap(store => [...store.summaries.values()])
   }

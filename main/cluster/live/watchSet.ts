@@ -95,10 +95,9 @@ export class WatchSet {
 
 function getResult({ watch, objects }: Entry): ObjectListState {
   const phase = watch.phase.get()
-  const { state, error } = loadStateOf(phase, watch.isSynced)
+  const { state, error, since = null } = loadStateOf(phase, watch.isSynced)
   if (state === 'notServed') return { state }
   // Keep serving cached objects after a lost connection, but not after the server returns an error.
-  if (watch.isSynced && !('error' in phase))
-    return objects.getResult(phase.phase === 'stale' ? phase.since : null)
+  if (watch.isSynced && !('error' in phase)) return objects.getResult(state === 'stale' ? since : null)
   return error && phase.phase !== 'relisting' ? { state: 'unreadable', error } : { state: 'loading' }
 }

@@ -18,6 +18,7 @@ interface Watch {
   watcher: KindWatch<GraphResource> | null
   /** The state when the graph was last brought up to date. Null before that. */
   status: OverviewSource | null
+  isSynced: boolean
   isUsed: boolean
 }
 
@@ -90,9 +91,11 @@ export class GraphLoader {
         }
         this.#pending.delete(store)
       }
-    for (const watch of this.#watches.keys())
-      watch.status =
-        watch.watcher === null || watch.watcher.isFallbackLoading ? null : watch.watcher.getStatus()
+    for (const watch of this.#watches.keys()) {
+      const { watcher } = watch
+      watch.status = watcher === null || watcher.isFallbackLoading ? null : watcher.getStatus()
+      watch.isSynced = watcher?.isSynced === true
+    }
   }
 
   get isComplete(): boolean {
@@ -150,7 +153,7 @@ export class GraphLoader {
       ...(namespace === '' ? {} : { namespace }),
       storeFactory: getStoreFactory(kind),
     }
-    const watch: Watch = { kind, query, watcher: null, status: null, isUsed: true }
+    const watch: Watch = { kind, query, watcher: null, status: null, isSynced: false, isUsed: true }
     this.#watchIndex.set(kind.key, namespaces.set(namespace, filters.set(key, watch)))
     this.#watches.set(watch, () => {
       watch.watcher?.close()
@@ -198,10 +201,9 @@ export class GraphLoader {
   }
 }
 
-function availabilityOf({ status }: Watch, namespace: string): Availability {
+function availabilityOf({ status, isSynced }: Watch, namespace: string): Availability {
   if (status === null) return 'loading'
-  if (status.state !== 'live' && status.state !== 'stale') return status.state
-  return status.state === 'stale' || status.error === null || status.namespaces.includes(namespace)
-    ? 'known'
-    : 'unreadable'
+  if (status.state === 'stale') return isSynced ? 'known' : 'unreadable'
+  if (status.state !== 'live') return status.state
+  return status.error === null || status.namespaces.includes(namespace) ? 'known' : 'unreadable'
 }

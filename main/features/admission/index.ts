@@ -16,6 +16,7 @@ import {
   type ViewDependencies,
 } from '#main/cluster/live/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
+import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import type { CommandTarget } from '#shared/commands/index.ts'
 import type {
   FailureReport,
@@ -25,6 +26,7 @@ import type {
   StreamSource,
 } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { areFindingsSettled, type FindingsView } from '#shared/policy/findings/view.ts'
 import { auditHandlers } from './audit/handlers.ts'
 import { OpenAudits } from './audit/openAudits.ts'
@@ -73,6 +75,18 @@ interface Admission {
   readonly handlers: HandlersOf<'admission' | 'violations'>
   readonly watchFailures: StreamFactory<never, FailureReport>
   traceStalled(api: ApiClient, request: StalledRequest, notify: () => void): StreamSource<never, StalledTrace>
+}
+
+/** Reads the policies of all engines and the webhooks, without what was observed about them. */
+export function readAdmissionRules(sources: Sources): {
+  readonly catalog: PolicyCatalog
+  readonly inventory: WebhookInventory
+} {
+  const decodeCaBundle = createBundleDecoder()
+  return {
+    catalog: readCatalog(sources, decodeCaBundle, () => undefined),
+    inventory: readWebhooks(sources, decodeCaBundle),
+  }
 }
 
 export function createAdmission(deps: AdmissionDependencies): Admission {

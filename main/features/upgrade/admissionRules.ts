@@ -1,8 +1,8 @@
-import { waitForSettled } from '#main/cluster/live/index.ts'
+import { readModel } from '#main/cluster/model/index.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { allOperations, type Rule, ruleMatches } from '#shared/admission/model/rules.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import { getSourceWarnings, type Resource, type SourceLoadState } from '#shared/kube/index.ts'
+import { getSourceWarnings, type Resource } from '#shared/kube/index.ts'
 import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
 import { type Check, linkTo } from './check.ts'
 
@@ -20,23 +20,17 @@ export interface RuleSet {
   readonly webhook?: WebhookEntry
 }
 
-const isLoaded = ({ sources }: { readonly sources: readonly SourceLoadState[] }): boolean =>
-  sources.every(({ state }) => state !== 'loading')
-
-export async function readRuleSets({
-  api: { context },
-  views,
-  signal,
-  incomplete,
-}: Check): Promise<readonly RuleSet[]> {
-  const [catalog, inventory] = await Promise.all([
-    waitForSettled(notify => views['admission.catalog']({ context }, notify), isLoaded, signal),
-    waitForSettled(notify => views['admission.webhooks']({ context }, notify), isLoaded, signal),
-  ])
-  const sources = [...catalog.sources, ...inventory.sources].filter(
-    ({ kind, state }) => state !== 'notServed' && kind !== 'Namespace',
+export async function readRuleSets(check: Check): Promise<readonly RuleSet[]> {
+  const { value, status } = await readModel(check, model =>
+    check.readAdmissionRules(model.with(check.overlay).sources),
   )
-  for (const warning of getSourceWarnings(sources)) incomplete.add(warning)
+  const { catalog, inventory } = value
+  // The catalog also waits for the health of webhooks, which rules do not need.
+  const sources = [...catalog.sources, ...inventory.sources].filter(
+    ({ kind, state }) => state !== 'notServed' && state !== 'loading' && kind !== 'Namespace',
+  )
+  if (!status.complete) check.incomplete.add('Timed out loading the policies and webhooks.')
+  for (const warning of getSourceWarnings(sources)) check.incomplete.add(warning)
   return [...catalog.policies.flatMap(fromPolicy), ...inventory.webhooks.map(fromWebhook)]
 }
 

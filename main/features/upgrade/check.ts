@@ -1,10 +1,13 @@
 import { listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
-import { missingKindState } from '#main/cluster/live/index.ts'
+import { missingKindState, type Sources } from '#main/cluster/live/index.ts'
 import type { ReadOptions } from '#main/cluster/model/index.ts'
+import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { type KubeObject, type ObjectRef, type Resource, type Target, toRef } from '#shared/kube/index.ts'
+import type { Overlay } from '#shared/overlay/index.ts'
+import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 
 /** The state of one run of an upgrade check. */
 export interface Check extends Required<ReadOptions> {
@@ -15,6 +18,12 @@ export interface Check extends Required<ReadOptions> {
   readonly isPartial: boolean
   /** Collects what could not be checked. */
   readonly incomplete: Set<string>
+  /** The changes that are made together with the upgrade. */
+  readonly overlay: Overlay
+  readonly readAdmissionRules: (sources: Sources) => {
+    readonly catalog: PolicyCatalog
+    readonly inventory: WebhookInventory
+  }
   readonly views: HandlersOf<'admission' | 'helm'>
   readReleaseObjects(
     context: string,

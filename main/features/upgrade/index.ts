@@ -10,6 +10,7 @@ import {
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import type { CrdReport, HandlersOf, Impact, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, listAt } from '#shared/kube/index.ts'
+import { Overlay } from '#shared/overlay/index.ts'
 import type { Check } from './check.ts'
 import { CrdCheck } from './crds/crdCheck.ts'
 import { toCrdImpact } from './crds/impact.ts'
@@ -17,7 +18,10 @@ import { pendingReport } from './crds/report.ts'
 import { checkKubernetesUpgrade } from './kubernetes/kubernetesCheck.ts'
 
 interface UpgradeDependencies
-  extends Pick<Check, 'views' | 'readReleaseObjects' | 'watches' | 'clock' | 'sourcesFor'> {
+  extends Pick<
+    Check,
+    'views' | 'readReleaseObjects' | 'watches' | 'clock' | 'sourcesFor' | 'readAdmissionRules'
+  > {
   readonly contexts: OpenContexts
   readonly snapshots: Record<'has' | 'isComplete', (context: ContextId) => boolean>
   readManifests(paths: readonly string[], signal: AbortSignal): Promise<readonly ManifestFile[]>
@@ -54,7 +58,8 @@ async function startCheck(
   namespace: string,
   signal: AbortSignal,
 ): Promise<Check> {
-  const { contexts, snapshots, views, readReleaseObjects, watches, clock, sourcesFor } = deps
+  const { contexts, snapshots, views, readReleaseObjects, watches, clock, sourcesFor, readAdmissionRules } =
+    deps
   const api = contexts.get(context)
   if (api.discovery.get().readAt === 0) await api.refreshDiscovery()
   const { snapshotError } = api.session.state.get()
@@ -66,6 +71,8 @@ async function startCheck(
     watches,
     clock,
     sourcesFor,
+    readAdmissionRules,
+    overlay: new Overlay([]),
     signal,
     namespace,
     isSnapshot,
@@ -90,7 +97,7 @@ function watchImpact(
     else gaps.push(describeUnpreviewed(step))
   if (crds.length + gaps.length === 0) return null
   const stream = streamTask<CrdReport>(notify, async (signal, publish) => {
-    const check = await startCheck(deps, context, '', signal)
+    const check = { ...(await startCheck(deps, context, '', signal)), overlay }
     for (const gap of gaps) check.incomplete.add(gap)
     publish(pendingReport)
     return new CrdCheck(check, publish).run({ crds })

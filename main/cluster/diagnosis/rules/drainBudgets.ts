@@ -1,9 +1,16 @@
-import { byId, type ClusterModel, podKind, toPodOutline } from '#main/cluster/model/index.ts'
+import {
+  byId,
+  type ClusterModel,
+  type GraphResource,
+  podKind,
+  toPodOutline,
+} from '#main/cluster/model/index.ts'
 import { getSkipReason } from '#shared/apiserver/eviction/filters.ts'
 import { evaluateEviction, type PdbState } from '#shared/apiserver/eviction/pdb.ts'
 import type { Steps } from '#shared/async/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import { namespaceOf } from '#shared/kinds/index.ts'
+import { namespaceOf, selectorAt } from '#shared/kinds/index.ts'
 import { getListError, itemsOf, type Target, toRef } from '#shared/kube/index.ts'
 import { idOfObject } from './causes.ts'
 
@@ -49,10 +56,17 @@ export function* findBlockingPdbs(model: ClusterModel, scope: string): Steps<Dra
     // Only Pods that were exported from an API server have a creation time.
     const isExported = pods.length > 0 && pods.every(({ created }) => created > 0)
     if (mayLackCrds && !assumeComplete && !isExported) gaps.add('The snapshot may not include all pods.')
-    for (const resource of pods.sort(byId)) {
+    const pdbsByPod = new Map<GraphResource, Target[]>()
+    for (const pdb of all) {
+      yield
+      const selector = selectorAt(pdb.object, 'spec', 'selector')
+      for (const resource of selector === null ? [] : model.graph.select(namespace, selector))
+        getOrCreate(pdbsByPod, resource, () => []).push(pdb)
+    }
+    for (const resource of pods.filter(pod => pdbsByPod.has(pod)).sort(byId)) {
       yield
       const pod = toPodOutline(resource)
-      const verdict = evaluateEviction(pod, { ...state, all })
+      const verdict = evaluateEviction(pod, { ...state, all: pdbsByPod.get(resource) ?? [] })
       if (verdict.type === 'allowed' || !isEvictedByDrain(pod)) continue
       for (const pdb of verdict.pdbs)
         if (pdb.object.status === undefined)

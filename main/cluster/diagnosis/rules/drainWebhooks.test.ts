@@ -17,7 +17,7 @@ import { findBlockingWebhooks } from './drainWebhooks.ts'
 function backend(
   name: string,
   nodes: string[],
-  { admits = name, owner = 'ReplicaSet', fields = {}, namesPods = true } = {},
+  { admits = name, owner = 'ReplicaSet', fields = {}, namesPods = true, isTierInTemplate = true } = {},
 ) {
   const ownerReferences = owner ? [{ apiVersion: 'apps/v1', kind: owner, name, controller: true }] : []
   const pods = nodes.map((nodeName, index) =>
@@ -34,6 +34,14 @@ function backend(
   )
   return [
     ...pods,
+    object('apps/v1', 'ReplicaSet', `${name}/${name}`, {
+      spec: {
+        template: {
+          metadata: { labels: { app: name, ...(isTierInTemplate && { tier: 'system' }) } },
+          spec: { containers: [] },
+        },
+      },
+    }),
     object('v1', 'Namespace', name, {}, { labels: { 'kubernetes.io/metadata.name': name } }),
     object('v1', 'Service', `${name}/hook`, { spec: { selector: { app: name }, ports: [{ port: 443 }] } }),
     object(
@@ -99,16 +107,31 @@ it.each([
   expect(check(objects)).toEqual({ names, gaps: [] })
 })
 
-it.each(['Pod', 'EndpointSlice'])('is incomplete if %s objects cannot be read', kind => {
+it.each(['Pod', 'EndpointSlice', 'Namespace'])('is incomplete if %s objects cannot be read', kind => {
   expect(check(backend('a', ['n1']), { hidden: { [kind]: 'unreadable' } })).toEqual({
     names: '',
     gaps: [expect.stringContaining('Webhook a may block drains.')],
   })
 })
 
+it.each([
+  ['a label that exempts only its running Pod', { ...tier('DoesNotExist'), isTierInTemplate: false }],
+  ['a label that selects only its running Pod', { ...tier('Exists'), isTierInTemplate: false }],
+  [
+    'a match condition',
+    { fields: { matchConditions: [{ name: 'c', expression: 'request.namespace != "a"' }] } },
+  ],
+])('does not know whether a webhook with %s recovers', (_name, options) => {
+  expect(check(backend('a', ['n1'], options))).toEqual({
+    names: '',
+    gaps: [expect.stringContaining('may need a,')],
+  })
+  expect(check(backend('a', ['n1', 'n2'], options))).toEqual({ names: '', gaps: [] })
+})
+
 it('is incomplete if the endpoints do not name their Pods', () => {
   expect(check(backend('a', ['n1'], { namesPods: false })).gaps).toEqual([
-    expect.stringContaining('do not name their Pods'),
+    expect.stringContaining('must admit its own Pods'),
   ])
 })
 

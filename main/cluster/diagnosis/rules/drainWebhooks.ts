@@ -9,8 +9,15 @@ import { findMatchingPdbs, getDisruptionsAllowed } from '#shared/apiserver/evict
 import type { Steps } from '#shared/async/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import type { Target } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { type DrainReport, isEvictedByDrain, readPdbs } from './drainBudgets.ts'
-import { findServicePath, findServingPods, findStuckWebhooks, type StuckWebhook } from './recovery.ts'
+import {
+  type Certainty,
+  findServicePath,
+  findServingPods,
+  findStuckWebhooks,
+  type StuckWebhook,
+} from './recovery.ts'
 
 /** A webhook with what is known about its calls. */
 export interface ObservedWebhook {
@@ -50,10 +57,9 @@ export function* findBlockingWebhooks(
     const purpose = findPurpose(observed.entry)
     return purpose === undefined ? [] : { ...observed, purpose }
   })
-  const stuckReasons = yield* findStuckAfterDrains(
-    model,
-    needed.map(({ entry }) => entry.webhook),
-  )
+  const neededWebhooks = needed.map(({ entry }) => entry.webhook)
+  const certain = yield* findStuckAfterDrains(model, neededWebhooks, 'certain')
+  const possible = yield* findStuckAfterDrains(model, neededWebhooks, 'possible')
   const blockers: DrainReport['blockers'][number][] = []
   const gaps: string[] = []
   for (const { object, entry, health, purpose } of needed) {
@@ -61,9 +67,10 @@ export function* findBlockingWebhooks(
     const failure = getFailureReason(entry, health)
     const reason =
       failure === undefined
-        ? stuckReasons.get(entry.webhook)
+        ? certain.get(entry.webhook)
         : `Webhook ${name} is failing (${failure}). With failurePolicy Fail, it blocks ${purpose}.`
-    const gap = findBackendGap(model, entry) ?? findStatusGap(health, metricsError)
+    const gap =
+      possible.get(entry.webhook) ?? findBackendGap(model, entry) ?? findStatusGap(health, metricsError)
     if (reason !== undefined) blockers.push({ object, reason })
     else if (gap !== undefined) gaps.push(`Webhook ${name} may block drains. ${gap}`)
   }
@@ -82,13 +89,17 @@ function findPurpose({ webhook, matchScope }: WebhookEntry): string | undefined 
 function* findStuckAfterDrains(
   model: ClusterModel,
   webhooks: readonly Webhook[],
+  certainty: Certainty,
 ): Steps<ReadonlyMap<Webhook, string>> {
   const reasons = new Map<Webhook, string>()
   const exposedPods = new Set(webhooks.flatMap(webhook => findPodsEvictedTogether(model, webhook)))
   for (const [node, pods] of Map.groupBy(exposedPods, nodeNameOf)) {
     yield
-    for (const stuck of findStuckWebhooks(model, webhooks, pods))
-      reasons.set(stuck.webhook, describeStuck(stuck, node))
+    for (const stuck of findStuckWebhooks(model, webhooks, pods, certainty))
+      reasons.set(
+        stuck.webhook,
+        (certainty === 'certain' ? describeStuck : describePossiblyStuck)(stuck, node),
+      )
   }
   return reasons
 }
@@ -112,14 +123,15 @@ function describeStuck({ webhook, pods, blockers }: StuckWebhook, node: string):
   const { name } = webhook
   if (blockers.length === 0)
     return `Webhook ${name} runs only on node ${node}, and no controller replaces its Pods after a drain. Run it in a Deployment.`
-  const note = blockers.every(({ matchConditions }) => matchConditions.length > 0)
-    ? ' Match conditions were assumed to be true.'
-    : ''
   if (!blockers.includes(webhook))
-    return `Webhook ${name} cannot restart after a drain of node ${node}. Its Pods must be admitted by ${formatNameList(blockers.map(blocker => blocker.name))}, which cannot restart either. Exclude its namespace there, or add a replica on another node.${note}`
+    return `Webhook ${name} cannot restart after a drain of node ${node}. Its Pods must be admitted by ${formatNameList(blockers.map(blocker => blocker.name))}, which cannot restart either. Exclude its namespace there, or add a replica on another node.`
   return pods.length === 1
-    ? `Webhook ${name} has one replica and must admit its own Pods, so it cannot restart after a drain of node ${node}. Exclude its namespace, or add a replica on another node.${note}`
-    : `Webhook ${name} has all ${pods.length} replicas on node ${node} and must admit its own Pods, so it cannot restart after a drain. Exclude its namespace, spread the replicas, or add a PodDisruptionBudget.${note}`
+    ? `Webhook ${name} has one replica and must admit its own Pods, so it cannot restart after a drain of node ${node}. Exclude its namespace, or add a replica on another node.`
+    : `Webhook ${name} has all ${pods.length} replicas on node ${node} and must admit its own Pods, so it cannot restart after a drain. Exclude its namespace, spread the replicas, or add a PodDisruptionBudget.`
+}
+
+function describePossiblyStuck({ blockers }: StuckWebhook, node: string): string {
+  return `A drain of node ${node} stops all its Pods, and their replacements may need ${formatNameList(blockers.map(({ name }) => name))}, which would be down. That depends on match conditions or on labels that are not known. Add a replica on another node.`
 }
 
 function findBackendGap(model: ClusterModel, { webhook, problems }: WebhookEntry): string | undefined {
@@ -128,10 +140,10 @@ function findBackendGap(model: ClusterModel, { webhook, problems }: WebhookEntry
   const error = path.error ?? path.slicesError
   if (error) return error.message
   const podCount = path.pods.filter(({ isReady }) => isReady).length
-  if (findServingPods(model, path).length < podCount) return 'Could not find all its Pods.'
-  return path.ready > 0 && podCount === 0 && problems.some(({ id }) => id === 'blocks-own-namespace')
-    ? 'It must admit the Pods in its own namespace, and its endpoints do not name their Pods.'
-    : undefined
+  const foundCount = findServingPods(model, path).length
+  if (path.ready > 0 && foundCount === 0 && problems.some(({ id }) => id === 'blocks-own-namespace'))
+    return `It must admit its own Pods, so it cannot restart if a drain evicts them all. Could not find the Pods behind its ${pluralize(path.ready, 'ready endpoint')}.`
+  return foundCount < podCount ? 'Could not find all its Pods.' : undefined
 }
 
 function findStatusGap(

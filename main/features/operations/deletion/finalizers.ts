@@ -87,7 +87,8 @@ export class FinalizerInspector {
     const workloads = await this.#workloads
     const matches = workloads.filter(({ name }) => keywords.some(keyword => name.includes(keyword)))
     if (matches.length === 0) return { state: 'controller not found', isOwnerRunning: null }
-    const isReady = matches.some(hasReadyReplicas)
+    const isUnknown = matches.some(({ health }) => health.ready === '')
+    const isReady = matches.some(hasReadyReplicas) || (isUnknown ? null : false)
     const descriptions = matches
       .slice(0, 3)
       .map(

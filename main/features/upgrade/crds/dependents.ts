@@ -1,8 +1,9 @@
+import { describeLoadGaps, readModel } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { HelmRevision, UpgradeIssue } from '#shared/ipc/index.ts'
-import { objectAt, parseApiVersion, stringOf } from '#shared/kube/index.ts'
+import { itemsOf, objectAt, parseApiVersion, stringOf, toRef } from '#shared/kube/index.ts'
 import { listMatchedRequests, type RuleSet, readRuleSets, stopsMatching } from '../admissionRules.ts'
-import { type Check, linkTo, listKind, recordFailure } from '../check.ts'
+import { type Check, linkTo, recordFailure } from '../check.ts'
 import { linkToRelease, readReleases } from '../releases.ts'
 import { hasField, readsField, splitSchemaPath } from './fieldUse.ts'
 import type { Removals } from './removals.ts'
@@ -37,11 +38,26 @@ async function* checkAutoscalers(
   { group, kind, subresources }: Removals,
 ): AsyncGenerator<UpgradeIssue> {
   if (!subresources.includes('scale')) return
-  for (const hpa of await listKind(check, 'autoscaling', 'HorizontalPodAutoscaler')) {
-    const target = objectAt(hpa.object, 'spec', 'scaleTargetRef')
+  const hpaKind = 'HorizontalPodAutoscaler'
+  const { value: hpas, status } = await readModel(check, model =>
+    itemsOf(
+      model.with(check.overlay).sources.readKind('autoscaling', hpaKind, { namespace: check.namespace }),
+    ),
+  )
+  for (const reason of describeLoadGaps(status))
+    check.incomplete.add(`Could not check the autoscalers. ${reason}`)
+  for (const hpa of hpas) {
+    const resource = { ...parseApiVersion(hpa.apiVersion), resource: 'horizontalpodautoscalers' }
+    const ref = toRef(resource, hpa.metadata.namespace ?? '', hpa.metadata.name)
+    const target = objectAt(hpa, 'spec', 'scaleTargetRef')
     if (target.kind !== kind || parseApiVersion(stringOf(target.apiVersion)).group !== group) continue
     const reason = `The autoscaler cannot scale ${kind} ${stringOf(target.name)} without the scale subresource.`
-    yield { code: 'autoscaler-removed-scale', object: linkTo(hpa), reason, isBreaking: true }
+    yield {
+      code: 'autoscaler-removed-scale',
+      object: linkTo({ kind: hpaKind, ref }),
+      reason,
+      isBreaking: true,
+    }
   }
 }
 
