@@ -71,7 +71,13 @@ afterAll(async () => {
 /** Their owner only supplies the template. The test creates them, so that no replacement races with the removal of an endpoint. */
 function podsOf({ namespace, nodes }: Hook, onNode?: string) {
   const ownerReferences = [
-    { apiVersion: 'example.com/v1', kind: 'Test', name: 'a', uid: 'a', controller: true },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'Deployment',
+      name: 'hook',
+      uid: ownerUids.get(namespace),
+      controller: true,
+    },
   ]
   return nodes.flatMap((nodeName, index) => {
     const spec = { nodeName, terminationGracePeriodSeconds: 0, containers: [container] }
