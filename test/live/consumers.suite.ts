@@ -11,7 +11,7 @@ it('finds the consumers of a Secret for a user who can list one namespace, but n
   const manifest = toManifest(
     object('v1', 'Namespace', 'consumers'),
     object('v1', 'ServiceAccount', 'consumers/default'),
-    object('v1', 'Secret', 'consumers/db'),
+    object('v1', 'Secret', 'consumers/db', { stringData: { password: 'a' } }),
     object(rbac, 'Role', 'consumers/lister', {
       rules: [{ apiGroups: [''], resources: ['*'], verbs: ['get', 'list'] }],
     }),
@@ -37,6 +37,10 @@ it('finds the consumers of a Secret for a user who can list one namespace, but n
       { severity: 'warning', refs: [{ ref: { name: 'pulls' } }] },
     ])
     expect(JSON.stringify(plan.consequences)).not.toContain('Use by Pods is unknown.')
+    const removal = await viewer.plan({ type: 'keys', set: { password: null } }, secret)
+    expect(removal.consequences).toMatchObject([
+      { text: expect.stringContaining('(password) cannot start again') },
+    ])
   } finally {
     await viewer.stop()
   }

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { KeySummary } from '#shared/ipc/index.ts'
+import type { Consequence, KeySummary } from '#shared/ipc/index.ts'
 import { at, isMapping, type KubeObject } from '#shared/kube/index.ts'
 import { decodeUtf8, pluralize } from '#shared/text/index.ts'
 import { findConsumerPods, onlyPullsImages } from './consumers.ts'
@@ -93,7 +94,7 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
       },
     })
   })
-  return { ...plan, consequences: await describeConsumers(ctx, targets.items) }
+  return { ...plan, consequences: await describeConsumers(ctx, targets.items, set) }
 }
 
 function describeChange(keys: readonly string[], changes: KeyChanges): string {
@@ -146,12 +147,24 @@ function toBase64(bytes: Uint8Array): string {
 }
 
 /** Describes when consuming Pods will see the change. */
-async function describeConsumers(ctx: OperationContext, targets: readonly Target[]) {
+async function describeConsumers(
+  ctx: OperationContext,
+  targets: readonly Target[],
+  changes: KeyChanges,
+): Promise<readonly Consequence[]> {
   const pods = (await findConsumerPods(ctx, targets)).filter(pod => !onlyPullsImages(pod))
+  const removedKeys = Object.keys(changes).filter(key => changes[key] === null)
+  const removalWarnings = consequenceIfAny(
+    removedKeys.length === 0 ? [] : pods,
+    'warning',
+    `This object is used by ${pluralize(pods.length, 'Pod')}. A container that requires a removed key (${formatNameList(removedKeys)}) cannot start again.`,
+  )
+  if (removedKeys.length === Object.keys(changes).length) return removalWarnings
   const { readAtStart = [], mounted = [] } = Object.groupBy(pods, ({ links }) =>
     links.some(link => link.isReadAtStart) ? 'readAtStart' : 'mounted',
   )
   return [
+    ...removalWarnings,
     ...consequenceIfAny(
       readAtStart,
       'warning',

@@ -98,7 +98,12 @@ function evaluatePdb(pdb: Target, isReady: boolean, pendingPods: readonly Target
   if (expected > 0 && desired >= expected) {
     const scalingHelps =
       at(object, 'spec', 'maxUnavailable') == null && at(object, 'spec', 'minAvailable') !== '100%'
-    const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or run more Pods' : ''}.`
+    // With a number, `expectedPods` counts the Pods that exist, not the desired replicas.
+    const missingHint =
+      typeof at(object, 'spec', 'minAvailable') === 'number'
+        ? ' If the workload is missing replicas, restore them first.'
+        : ''
+    const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or run more Pods' : ''}.${missingHint}`
     return { type: 'unsatisfiable', text, pdbs }
   }
   if (expected === 0 && healthy > 0) {
