@@ -27,7 +27,7 @@ export interface ImpactEffect {
   /** Sorted by `count`, highest first. */
   readonly causes: readonly ImpactCause[]
   readonly omittedCauses: number
-  /** A full report, which a view can show instead of `causes`. It adds nothing to the verdict. */
+  /** A full report, which takes the role of `causes`. It adds nothing to the verdict. */
   readonly detail?: CrdReport
 }
 

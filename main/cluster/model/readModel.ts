@@ -14,7 +14,7 @@ export interface ReadOptions extends Pick<LiveViewOptions, 'api' | 'watches' | '
   readonly sourcesFor?: SnapshotChecks['sourcesFor']
 }
 
-const pauseMs = 5
+const minPauseMs = 5
 
 /** Repeats `read` until everything that it asks for has loaded or failed, or until loading times out. */
 export function readModel<Value>(
@@ -22,6 +22,7 @@ export function readModel<Value>(
   read: (model: ClusterModel) => Value | Promise<Value>,
 ): Promise<ModelResult<Value>> {
   const open = (notify: () => void): StreamSource<unknown, ModelResult<Value>> => {
+    let pauseMs = minPauseMs
     const view = new LiveView({
       api,
       watches,
@@ -31,7 +32,15 @@ export function readModel<Value>(
       emitsUnchanged: true,
     })
     const liveModel = view.register(new LiveModel(view, clock))
-    return view.start(sources => liveModel.read(sourcesFor?.(api.context, sources) ?? sources, null, read))
+    return view.start(sources =>
+      liveModel.read(sourcesFor?.(api.context, sources) ?? sources, null, async model => {
+        const startedAt = clock.elapsed()
+        const value = await read(model)
+        // While objects arrive slowly, a costly question must not use all the CPU.
+        pauseMs = Math.max(minPauseMs, clock.elapsed() - startedAt)
+        return value
+      }),
+    )
   }
   return waitForSettled(open, ({ status }) => status.complete, signal)
 }

@@ -34,7 +34,7 @@ export function compareChecks(
   cluster: ClusterState,
   changes: Changes,
 ): readonly CheckComparison[] {
-  const changed = overlayCluster(cluster, new Overlay(changes))
+  const changed = overlayCluster(cluster, new Overlay(changes), { keepPlanned: true })
   const before = createRollout(policy, cluster)
   const after = createRollout(policy, changed)
   const changedNamespaces = new Map(listAffected(policy, changed).map(item => [item.name, item]))

@@ -124,7 +124,7 @@ it.each([
 ])('does not know whether a webhook with %s recovers', (_name, options) => {
   expect(check(backend('a', ['n1'], options))).toEqual({
     names: '',
-    gaps: [expect.stringContaining('may need a,')],
+    gaps: [expect.stringContaining('admitted by a,')],
   })
   expect(check(backend('a', ['n1', 'n2'], options))).toEqual({ names: '', gaps: [] })
 })

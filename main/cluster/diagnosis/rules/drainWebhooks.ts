@@ -124,14 +124,14 @@ function describeStuck({ webhook, pods, blockers }: StuckWebhook, node: string):
   if (blockers.length === 0)
     return `Webhook ${name} runs only on node ${node}, and no controller replaces its Pods after a drain. Run it in a Deployment.`
   if (!blockers.includes(webhook))
-    return `Webhook ${name} cannot restart after a drain of node ${node}. Its Pods must be admitted by ${formatNameList(blockers.map(blocker => blocker.name))}, which cannot restart either. Exclude its namespace there, or add a replica on another node.`
+    return `Webhook ${name} cannot restart after a drain of node ${node}. Its Pods must be admitted by ${formatNameList(blockers.map(blocker => blocker.name))}, which cannot restart either. Add a replica on another node, or exclude its namespace from the blocking webhooks.`
   return pods.length === 1
     ? `Webhook ${name} has one replica and must admit its own Pods, so it cannot restart after a drain of node ${node}. Exclude its namespace, or add a replica on another node.`
     : `Webhook ${name} has all ${pods.length} replicas on node ${node} and must admit its own Pods, so it cannot restart after a drain. Exclude its namespace, spread the replicas, or add a PodDisruptionBudget.`
 }
 
 function describePossiblyStuck({ blockers }: StuckWebhook, node: string): string {
-  return `A drain of node ${node} stops all its Pods, and their replacements may need ${formatNameList(blockers.map(({ name }) => name))}, which would be down. That depends on match conditions or on labels that are not known. Add a replica on another node.`
+  return `A drain of node ${node} stops all Pods of the webhook. Their replacements may have to be admitted by ${formatNameList(blockers.map(({ name }) => name))}, which would be down. That depends on match conditions or on labels that are not known. Add a replica on another node.`
 }
 
 function findBackendGap(model: ClusterModel, { webhook, problems }: WebhookEntry): string | undefined {

@@ -1,4 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import { crdRef } from '#shared/kinds/index.ts'
 import { type KubeObject, listAt, numberAt, type Resource, resourceKey, textAt } from '#shared/kube/index.ts'
@@ -12,11 +13,7 @@ export type ReplicasPathLookup = (resource: Resource) => Promise<ReplicasPath | 
 /** Reads each CRD once. */
 export function createReplicasPathLookup(api: ApiClient, signal: AbortSignal): ReplicasPathLookup {
   const paths = new Map<string, Promise<ReplicasPath | null>>()
-  return resource => {
-    const path = paths.get(resourceKey(resource)) ?? readReplicasPath(api, resource, signal)
-    paths.set(resourceKey(resource), path)
-    return path
-  }
+  return resource => getOrCreate(paths, resourceKey(resource), () => readReplicasPath(api, resource, signal))
 }
 
 async function readReplicasPath(
