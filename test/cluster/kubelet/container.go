@@ -85,6 +85,9 @@ func (c *container) loop(policy corev1.RestartPolicy) int32 {
 		return c.failToPull()
 	}
 	for backoff := initialBackoff; ; backoff = min(2*backoff, maxBackoff) {
+		if !c.waitForEnv() {
+			return startErrorCode
+		}
 		start := metav1.Now()
 		code, err := c.runOnce(start)
 		restart := c.pod.ctx.Err() == nil &&

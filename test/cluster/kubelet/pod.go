@@ -30,6 +30,7 @@ type podRunner struct {
 	cancel      context.CancelFunc
 	terminating atomic.Bool // its deletion has begun
 	silent      atomic.Bool // suppresses status updates during shutdown
+	mountFailed atomic.Bool // the Pod has no sandbox until its volumes are mounted
 	grace       atomic.Int64
 	work        sync.WaitGroup
 
@@ -71,6 +72,9 @@ func newPodRunner(pod *corev1.Pod, client kubernetes.Interface, recorder record.
 
 func (p *podRunner) add(spec corev1.Container) *container {
 	c := &container{pod: p, spec: spec, log: newOutput(), state: waiting("ContainerCreating", "")}
+	if len(p.pod.Spec.InitContainers) > 0 {
+		c.state = waiting("PodInitializing", "")
+	}
 	p.mu.Lock()
 	p.containers[spec.Name] = c
 	p.mu.Unlock()
@@ -92,7 +96,7 @@ func (p *podRunner) start() {
 			p.event(corev1.EventTypeWarning, "FailedCreatePodSandBox", err.Error())
 			return
 		}
-		if p.runInit() {
+		if p.waitForVolumes() && p.runInit() {
 			for _, spec := range p.pod.Spec.Containers {
 				p.runInBackground(p.container(spec.Name), p.pod.Spec.RestartPolicy)
 			}

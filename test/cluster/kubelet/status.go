@@ -12,6 +12,10 @@ func (p *podRunner) fillStatus(pod *corev1.Pod) {
 		s.PodIP = hostAddress()
 	}
 	s.HostIPs, s.PodIPs = []corev1.HostIP{{IP: s.HostIP}}, []corev1.PodIP{{IP: s.PodIP}}
+	hasSandbox := !p.mountFailed.Load()
+	if !hasSandbox && !pod.Spec.HostNetwork {
+		s.PodIP, s.PodIPs = "", nil
+	}
 	if s.StartTime == nil {
 		now := metav1.Now()
 		s.StartTime = &now
@@ -33,7 +37,7 @@ func (p *podRunner) fillStatus(pod *corev1.Pod) {
 		ready = ready && status.Ready
 	}
 	s.Phase = phaseOf(initialized, s.ContainerStatuses)
-	setCondition(s, corev1.PodReadyToStartContainers, true)
+	setCondition(s, corev1.PodReadyToStartContainers, hasSandbox)
 	setCondition(s, corev1.PodInitialized, initialized)
 	setCondition(s, corev1.ContainersReady, ready)
 	setCondition(s, corev1.PodReady, ready)

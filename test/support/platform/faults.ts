@@ -175,7 +175,6 @@ const claim = object('v1', 'PersistentVolumeClaim', 'batch/cache', {
 })
 const quota = object('v1', 'ResourceQuota', 'limited/no-pods', { spec: { hard: { pods: '0' } } })
 const [meshApp, limitedApp] = [deployment('mesh/web'), deployment('limited/report')]
-const unmanagedLabels = { app: 'invoices', 'test-cluster.gatehouse.test/shown-only': 'true' }
 
 export const faults: readonly Fault[] = [
   ...faultGroup('ingress', 'ingress', {
@@ -296,16 +295,7 @@ export const faults: readonly Fault[] = [
     'wrong-selector': changed(frontend.service, { 'spec/selector': { app: 'typo' } }),
     'missing-secret': {
       broken: object('v1', 'Secret', 'boutique/db-password'),
-      // The mock nodes do not check references, so the label keeps them from starting the Pod.
-      steps: [
-        add(
-          deployment(
-            'boutique/invoices',
-            { envFrom: [{ secretRef: { name: 'db-password' } }] },
-            unmanagedLabels,
-          ),
-        ),
-      ],
+      steps: [add(deployment('boutique/invoices', { envFrom: [{ secretRef: { name: 'db-password' } }] }))],
     },
   }),
 ]
