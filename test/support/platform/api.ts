@@ -1,6 +1,8 @@
 /** Direct requests to the API server, which share no connection or client code with Gatehouse. */
 import { once } from 'node:events'
+import type { IncomingMessage } from 'node:http'
 import { Agent, request } from 'node:https'
+import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeObject } from '#shared/kube/index.ts'
@@ -31,6 +33,26 @@ export async function retry<Result>(
   }
 }
 
+type PatchType = 'json-patch+json' | 'merge-patch+json' | 'apply-patch+yaml'
+
+interface WatchEvent {
+  readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'ERROR'
+  readonly object: KubeObject
+}
+
+class ResponseError extends Error {}
+
+/** Returns the API server's error response, or undefined on success. Connection errors are thrown. */
+export async function rejectionOf(response: Promise<unknown>): Promise<string | undefined> {
+  try {
+    await response
+    return undefined
+  } catch (error) {
+    if (error instanceof ResponseError) return error.message
+    throw error
+  }
+}
+
 export class Api {
   readonly #server: string
   readonly #agent: Agent
@@ -40,15 +62,37 @@ export class Api {
     this.#agent = new Agent({ ca: cluster.caPem, keepAlive: true })
   }
 
-  /** Throws the API server's response unless the request succeeds. PATCH sends a JSON patch. */
-  async send(method: string, path: string, body?: object): Promise<KubeObject> {
-    const type = method === 'PATCH' ? 'application/json-patch+json' : 'application/json'
+  async #open(method: string, path: string, type: string, body?: object): Promise<IncomingMessage> {
     const headers = { authorization: 'Bearer admin-token', 'content-type': type }
     const outgoing = request(this.#server + path, { method, headers, agent: this.#agent })
     const [response] = await once(outgoing.end(JSON.stringify(body)), 'response')
-    const content = await text(response)
-    if (response.statusCode >= 300) throw new Error(`${method} ${path}: ${content}`)
-    return JSON.parse(content)
+    if (response.statusCode >= 300) throw new ResponseError(`${method} ${path}: ${await text(response)}`)
+    return response
+  }
+
+  /** Throws the API server's response unless the request succeeds. */
+  async send(
+    method: string,
+    path: string,
+    body?: object,
+    patchType: PatchType = 'json-patch+json',
+  ): Promise<KubeObject> {
+    const type = `application/${method === 'PATCH' ? patchType : 'json'}`
+    return JSON.parse(await text(await this.#open(method, path, type, body)))
+  }
+
+  async *watch(path: string, resourceVersion: string): AsyncGenerator<WatchEvent> {
+    const input = await this.#open(
+      'GET',
+      `${path}?watch=true&resourceVersion=${resourceVersion}`,
+      'application/json',
+    )
+    for await (const line of createInterface({ input })) yield JSON.parse(line)
+  }
+
+  /** Ends open watches, which would delay the API server's shutdown. */
+  close(): void {
+    this.#agent.destroy()
   }
 
   create(object: KubeObject): Promise<KubeObject> {

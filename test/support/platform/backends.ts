@@ -35,6 +35,8 @@ export interface Backends {
   readonly apiServerFlags: readonly string[]
   /** The fields of each webhook's response, by URL path. Other paths allow the request. */
   readonly webhooks: Map<string, WebhookHandler>
+  /** The responses of aggregated APIs, by URL path. */
+  readonly apiResponses: Map<string, () => object>
   readonly tls: KeyPair
   /** A valid certificate that did not sign the serving certificate. */
   readonly otherCa: string
@@ -56,8 +58,10 @@ const metricsKinds = [
 async function respond(
   request: IncomingMessage,
   webhooks: Backends['webhooks'],
+  apiResponses: Backends['apiResponses'],
 ): Promise<object | undefined> {
   const [path = ''] = (request.url ?? '').split('?')
+  if (apiResponses.has(path)) return apiResponses.get(path)?.()
   if (path === `/apis/${groupVersion}`)
     return { apiVersion: 'v1', kind: 'APIResourceList', groupVersion, resources: metricsKinds }
   if (request.method === 'GET') {
@@ -73,11 +77,15 @@ async function respond(
   }
 }
 
-export async function startBackends(folder: string): Promise<Backends> {
-  const untrustedPair = await createKeyPair(folder, Object.values(hosts))
-  const tls = await createKeyPair(folder, Object.values(hosts))
+export async function startBackends(
+  folder: string,
+  hostNames: readonly string[] = Object.values(hosts),
+): Promise<Backends> {
+  const untrustedPair = await createKeyPair(folder, hostNames)
+  const tls = await createKeyPair(folder, hostNames)
   const malfunctions = new Map<string, Malfunction>()
   const webhooks = new Map([['/inject', injectSidecar]])
+  const apiResponses = new Map<string, () => object>()
   const podServer = createTlsServer({
     ...tls,
     SNICallback: (host, done) =>
@@ -88,7 +96,7 @@ export async function startBackends(folder: string): Promise<Backends> {
   })
   podServer.on('request', async (request, response) => {
     const malfunction = malfunctions.get(request.headers.host?.split(':')[0] ?? '')
-    const body = await respond(request, webhooks).catch(() => undefined)
+    const body = await respond(request, webhooks, apiResponses).catch(() => undefined)
     const code = malfunction === 'http500' ? 500 : body ? 200 : 404
     // A reused connection would outlive its Pod.
     response.writeHead(code, { 'content-type': 'application/json', connection: 'close' })
@@ -130,6 +138,7 @@ export async function startBackends(folder: string): Promise<Backends> {
       `--kubelet-certificate-authority=${kubeletCa}`,
     ],
     webhooks,
+    apiResponses,
     tls,
     otherCa: untrustedPair.cert,
     malfunctions,

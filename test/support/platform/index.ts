@@ -8,7 +8,7 @@ import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { type Cluster, type ClusterOptions, startCluster } from '../../cluster/harness/index.ts'
 import { upgradeRelease } from '../realistic/index.ts'
 import { Api, pathOf, retry } from './api.ts'
-import { type Backends, startBackends } from './backends.ts'
+import { type Backends, hosts, startBackends } from './backends.ts'
 import { commonObjects, upstreamSubstitutes } from './objects.ts'
 import { waitUntilBlocked } from './oracle.ts'
 import { platformArchive, upstreamObjects } from './upstream.ts'
@@ -67,9 +67,24 @@ async function install({ api, backends, cluster }: Platform, objects: readonly K
 }
 
 /** Uses the upstream manifests if the shared folder has them. Needs Helm and openssl. */
-export async function startPlatform(options: ClusterOptions = {}): Promise<Platform> {
+export function startPlatform(options: ClusterOptions = {}): Promise<Platform> {
+  return startWithBackends(options, Object.values(hosts), async (platform, folder) => {
+    const objects = existsSync(platformArchive)
+      ? upstreamObjects(folder, platform.backends.tls)
+      : upstreamSubstitutes
+    await install(platform, [...commonObjects, ...objects])
+    return platform
+  })
+}
+
+/** Starts an empty cluster whose Pods serve `hostNames`. Stops the cluster if `setUp` fails. */
+export async function startWithBackends<Result>(
+  options: ClusterOptions,
+  hostNames: readonly string[],
+  setUp: (platform: Platform, folder: string) => Promise<Result>,
+): Promise<Result> {
   const folder = await mkdtemp(join(tmpdir(), 'platform-'))
-  const backends = await startBackends(folder)
+  const backends = await startBackends(folder, hostNames)
   let cluster: Cluster | undefined
   const stop = async (): Promise<void> => {
     await cluster?.stop()
@@ -77,16 +92,13 @@ export async function startPlatform(options: ClusterOptions = {}): Promise<Platf
     await rm(folder, { recursive: true, force: true })
   }
   try {
-    const objects = existsSync(platformArchive) ? upstreamObjects(folder, backends.tls) : upstreamSubstitutes
     // With the default of 2 seconds, a busy machine adds a real etcd problem to the faults that a test injects.
     const etcdTimeouts = ['--etcd-healthcheck-timeout=60s', '--etcd-readycheck-timeout=60s']
     cluster = await startCluster({
       ...options,
       apiServerFlags: [...backends.apiServerFlags, ...etcdTimeouts],
     })
-    const platform = { cluster, api: new Api(cluster), backends, stop }
-    await install(platform, [...commonObjects, ...objects])
-    return platform
+    return await setUp({ cluster, api: new Api(cluster), backends, stop }, folder)
   } catch (error) {
     await stop()
     throw error

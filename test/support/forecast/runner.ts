@@ -1,0 +1,119 @@
+/** Runs generated cases on a control plane, or replays recorded ones. README.md describes the method. */
+import { createHash } from 'node:crypto'
+import { dirname, join } from 'node:path'
+import { mapConcurrent } from '#shared/async/index.ts'
+import { seededRandom } from '../random.ts'
+import type { Change } from './case.ts'
+import { belongsTo, createCopy } from './copy.ts'
+import { drawChange } from './generator.ts'
+import { startTenants } from './install.ts'
+import { observeChange } from './oracle.ts'
+import {
+  changeFlags,
+  readCases,
+  readObjects,
+  snapshotPath,
+  writeCase,
+  writeChange,
+  writeSnapshot,
+} from './recording.ts'
+import { type Forecast, type Result, summarize } from './score.ts'
+
+/** @param flags The flags of `gatehouse plan` for the cluster or snapshot, and for the change. */
+export type Forecaster = (flags: readonly string[], change: Change) => Promise<Forecast>
+
+export interface BatchOptions {
+  readonly seed: number
+  /** The number of cases that share a cluster. At most 100. */
+  readonly batchSize: number
+  /** The index of the first case. */
+  readonly start?: number
+  readonly forecaster?: Forecaster | undefined
+  readonly recordFolder?: string | undefined
+}
+
+export interface RunOptions extends BatchOptions {
+  readonly minHarmful: number
+  readonly minHarmless: number
+  readonly onResult?: (result: Result) => void
+}
+
+const forecastConcurrency = 2
+const selfDependentInterval = 4
+
+/** A batch has a new cluster, which is faster and more certain than undoing its changes. */
+export async function runBatch({
+  seed,
+  batchSize,
+  start = 0,
+  forecaster,
+  recordFolder,
+}: BatchOptions): Promise<readonly Result[]> {
+  const copies = Array.from({ length: batchSize }, (_, slot) =>
+    createCopy(slot, (start + slot) % selfDependentInterval === 0),
+  )
+  const platform = await startTenants(copies)
+  try {
+    const { kubeconfig } = platform.cluster
+    const objects = recordFolder ? await readObjects(platform) : []
+    // All forecasts come before the first change, so each one sees a healthy cluster.
+    const planned = await mapConcurrent(
+      [...platform.tenants.entries()],
+      forecastConcurrency,
+      async ([slot, tenant]) => {
+        const id = `${seed}-${String(start + slot).padStart(4, '0')}`
+        const folder = join(recordFolder ?? dirname(kubeconfig), id)
+        const drawn = await drawChange(
+          seededRandom(createHash('sha256').update(id).digest().readInt32BE()),
+          tenant,
+        )
+        await writeChange(folder, drawn.change)
+        if (recordFolder)
+          await writeSnapshot(
+            folder,
+            objects.filter(item => copies.every(copy => copy.id === tenant.id || !belongsTo(copy, item))),
+          )
+        const forecast = await forecaster?.(
+          ['--kubeconfig', kubeconfig, ...changeFlags(folder, drawn.change)],
+          drawn.change,
+        )
+        return { tenant, folder, forecast, id, ...drawn }
+      },
+    )
+    return await Promise.all(
+      planned.map(async ({ tenant, folder, forecast, ...drawn }) => {
+        const observed = { ...drawn, harms: await observeChange(tenant, drawn.change) }
+        if (recordFolder) await writeCase(folder, observed)
+        return { ...observed, forecast }
+      }),
+    )
+  } finally {
+    await platform.stop()
+  }
+}
+
+/** Runs whole batches until there are enough harmful and harmless cases. */
+export async function runCases(options: RunOptions): Promise<readonly Result[]> {
+  const results: Result[] = []
+  for (let start = options.start ?? 0; ; start += options.batchSize) {
+    for (const result of await runBatch({ ...options, start })) {
+      results.push(result)
+      options.onResult?.(result)
+    }
+    const { harmful = 0, harmless = 0 } = summarize(results)
+    if (harmful >= options.minHarmful && harmless >= options.minHarmless) return results
+  }
+}
+
+export async function replayCases(root: string, forecaster?: Forecaster): Promise<readonly Result[]> {
+  return mapConcurrent(await readCases(root), forecastConcurrency, async recorded => {
+    const folder = join(root, recorded.id)
+    const flags = [
+      '--snapshot',
+      snapshotPath(folder),
+      '--assume-complete',
+      ...changeFlags(folder, recorded.change),
+    ]
+    return { ...recorded, forecast: await forecaster?.(flags, recorded.change) }
+  })
+}
