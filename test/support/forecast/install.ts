@@ -10,7 +10,7 @@ import { aggregatedGroup, backendNames, fixtureObjects } from './fixture.ts'
 import { findSymptoms } from './oracle.ts'
 import { probeEviction } from './probes.ts'
 import { settle } from './settle.ts'
-import { networkSymptoms, unfinishedRollouts } from './status.ts'
+import { isReady, networkSymptoms, unfinishedRollouts } from './status.ts'
 import { apply, findManifest, type Tenant } from './tenant.ts'
 import { WatchCache } from './watchCache.ts'
 
@@ -70,6 +70,12 @@ function serveApis({ backends }: Platform, tenant: Tenant): void {
   }))
 }
 
+/** Asks the API server, because a controller can react to a Pod's deletion before the cache does. */
+function isPodRunning(api: Api, pods: readonly KubeObject[], ip: string): Promise<boolean> {
+  const reads = pods.filter(pod => at(pod, 'status', 'podIP') === ip).map(pod => api.send('GET', pathOf(pod)))
+  return Promise.any(reads).then(isReady, () => false)
+}
+
 async function install(tenant: Tenant): Promise<void> {
   const { api, manifests } = tenant
   await applyAll(
@@ -124,6 +130,14 @@ export function startTenants(copies: readonly Copy[]): Promise<TenantCluster> {
       manifests: fixtureObjects(copy, backends.tls),
     }))
     for (const tenant of tenants) serveApis(platform, tenant)
+    const namespaces = ['monitoring', ...copies.map(copy => copy.systemNamespace)]
+    backends.setPodCheck(ip =>
+      isPodRunning(
+        api,
+        namespaces.flatMap(name => cache.list('Pod', name)),
+        ip,
+      ),
+    )
     await applyAll(api, sharedObjects())
     // Every node needs its taint before any copy has a Pod.
     await Promise.all(

@@ -40,13 +40,17 @@ async function makeChange(tenant: Tenant, { operation, target, manifests }: Chan
   await tenant.api.send('DELETE', pathOf(findManifest(tenant, target.kind, target.name)))
   if (target.kind !== 'Namespace') return
   // Only the content is checked, because an unavailable APIService of another copy keeps the Namespace itself.
-  await retry(() => {
-    const content = listObjects(tenant, 'Pod', 'Service', 'Deployment', 'CronJob', 'Ingress')
-    assert(
-      content.every(item => item.metadata.namespace !== target.name),
-      `${target.name} is not empty.`,
-    )
-  })
+  await retry(
+    async () => {
+      const [namespace] = await tenant.api.list(
+        `/api/v1/namespaces?fieldSelector=metadata.name=${target.name}`,
+      )
+      // The controller sets conditions after it has deleted each kind once.
+      assert(!namespace || at(namespace, 'status', 'conditions'), `${target.name} is not empty.`)
+    },
+    90_000,
+    500,
+  )
 }
 
 async function isTerminating({ api }: Tenant, target: KubeObject): Promise<boolean> {
@@ -111,6 +115,12 @@ function findGrowth(tenant: Tenant): readonly Symptom[] {
       object: referenceTo(item),
       evidence: 'The controller keeps creating ReplicaSets.',
     }))
+}
+
+/** Throws if the oracle finds harm in a copy that nothing changed, because its other results are then unreliable. */
+export async function checkControl(tenant: Tenant): Promise<void> {
+  await settle(tenant)
+  assert.deepEqual(await observeLater(tenant), [])
 }
 
 /** Returns null if the copy does not settle and no harm was seen. The copy cannot be used again. */

@@ -1,6 +1,7 @@
 /** Replaces the Pods of one workload, and reports what fails. */
+import assert from 'node:assert/strict'
 import { at, type KubeObject } from '#shared/kube/index.ts'
-import { pathOf, rejectionOf } from '../platform/api.ts'
+import { pathOf, rejectionOf, retry } from '../platform/api.ts'
 import { object } from '../platform/objects.ts'
 import type { Symptom } from './case.ts'
 import { backendNames } from './fixture.ts'
@@ -30,6 +31,10 @@ async function runJob(tenant: Tenant, cronJob: KubeObject): Promise<readonly Sym
   })
   const rejected = await probe('write', cronJob, tenant.api.create(job))
   if (rejected.length > 0) return rejected
+  // The canary does not pass through the Job controller.
+  await retry(async () =>
+    assert(at(await tenant.api.send('GET', pathOf(job)), 'status', 'startTime'), 'The Job did not start.'),
+  )
   const symptoms = await expectRollout(tenant, cronJob, () => podsOf(tenant, job).some(isReady))
   await tenant.api.send('DELETE', `${pathOf(job)}?propagationPolicy=Background`)
   await settle(tenant, () => podsOf(tenant, job).length === 0)

@@ -7,7 +7,7 @@ import type { Change } from './case.ts'
 import { belongsTo, createCopy } from './copy.ts'
 import { drawChange } from './generator.ts'
 import { startTenants } from './install.ts'
-import { observeChange } from './oracle.ts'
+import { checkControl, observeChange } from './oracle.ts'
 import {
   changeFlags,
   readCases,
@@ -24,7 +24,7 @@ export type Forecaster = (flags: readonly string[], change: Change) => Promise<F
 
 export interface BatchOptions {
   readonly seed: number
-  /** The number of cases that share a cluster. At most 100. */
+  /** The number of cases that share a cluster. At most 99. */
   readonly batchSize: number
   /** The index of the first case. */
   readonly start?: number
@@ -49,7 +49,7 @@ export async function runBatch({
   forecaster,
   recordFolder,
 }: BatchOptions): Promise<readonly Result[]> {
-  const copies = Array.from({ length: batchSize }, (_, slot) =>
+  const copies = Array.from({ length: batchSize + 1 }, (_, slot) =>
     createCopy(slot, (start + slot) % selfDependentInterval === 0),
   )
   const platform = await startTenants(copies)
@@ -58,7 +58,7 @@ export async function runBatch({
     const objects = recordFolder ? await readObjects(platform) : []
     // All forecasts come before the first change, so each one sees a healthy cluster.
     const planned = await mapConcurrent(
-      [...platform.tenants.entries()],
+      [...platform.tenants.slice(0, batchSize).entries()],
       forecastConcurrency,
       async ([slot, tenant]) => {
         const id = `${seed}-${String(start + slot).padStart(4, '0')}`
@@ -80,9 +80,13 @@ export async function runBatch({
         return { tenant, folder, forecast, id, ...drawn }
       },
     )
+    const [harms] = await Promise.all([
+      Promise.all(planned.map(({ tenant, change }) => observeChange(tenant, change))),
+      ...platform.tenants.slice(batchSize).map(checkControl),
+    ])
     return await Promise.all(
-      planned.map(async ({ tenant, folder, forecast, ...drawn }) => {
-        const observed = { ...drawn, harms: await observeChange(tenant, drawn.change) }
+      planned.map(async ({ folder, forecast, id, change, discardedDraws }, slot) => {
+        const observed = { id, change, discardedDraws, harms: harms[slot] ?? null }
         if (recordFolder) await writeCase(folder, observed)
         return { ...observed, forecast }
       }),

@@ -22,6 +22,8 @@ export const hosts = {
 
 export type Malfunction = 'http500' | 'invalidResponse' | 'untrustedCertificate'
 
+type PodCheck = (ip: string) => Promise<boolean>
+
 type WebhookHandler = (review: unknown, request: IncomingMessage) => object
 
 export const patchResponse = (patch: readonly object[]): object =>
@@ -44,6 +46,8 @@ export interface Backends {
   readonly deadUrl: string
   /** By host name. */
   readonly malfunctions: Map<string, Malfunction>
+  /** Refuses connections to a Pod IP that fails the check, even while an EndpointSlice still lists it. */
+  setPodCheck(check: PodCheck): void
   close(): void
 }
 
@@ -113,9 +117,11 @@ export async function startBackends(
         (port, stream) => listeningPorts.test(`:${port}`) && podServer.emit('connection', stream),
       )
   })
-  const proxy = createServer().on('connect', (request, socket) => {
+  let isPodRunning: PodCheck = () => Promise.resolve(true)
+  const proxy = createServer().on('connect', async (request, socket) => {
     socket.on('error', () => socket.destroy())
-    if (listeningPorts.test(request.url ?? '') || request.url?.startsWith(`${nodeAddress}:`))
+    const [ip = '', port] = (request.url ?? '').split(':')
+    if (ip === nodeAddress || (listeningPorts.test(`:${port}`) && (await isPodRunning(ip))))
       socket.write('HTTP/1.1 200 OK\r\n\r\n', () => podServer.emit('connection', socket))
     else socket.end('HTTP/1.1 502 connection refused\r\n\r\n')
   })
@@ -143,6 +149,9 @@ export async function startBackends(
     otherCa: untrustedPair.cert,
     malfunctions,
     deadUrl: `https://127.0.0.1:${(deadServer.address() as AddressInfo).port}`,
+    setPodCheck: check => {
+      isPodRunning = check
+    },
     close: () => {
       proxy.close()
       deadServer.close()
