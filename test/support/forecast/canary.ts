@@ -42,6 +42,10 @@ export class Canary {
     await this.#round
   }
 
+  async waitUntilIdle(): Promise<void> {
+    await Promise.allSettled([this.#round])
+  }
+
   async #scale(): Promise<void> {
     this.#replicas = 1 - this.#replicas
     await this.#api.send('PATCH', pathOf(frontend.deployment), [

@@ -149,7 +149,10 @@ export function startTenants(copies: readonly Copy[]): Promise<TenantCluster> {
       ),
     )
     await Promise.all(tenants.map(install))
-    const stop = (): Promise<void> => {
+    const stop = async (): Promise<void> => {
+      // Both read the cache, which throws once its watches end.
+      await canary.waitUntilIdle()
+      backends.setPodCheck(() => Promise.resolve(false))
       api.close()
       return platform.stop()
     }
