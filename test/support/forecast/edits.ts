@@ -66,9 +66,9 @@ function editValue(random: () => number, operation: EditOperation, field: Field)
       return zeroOf(field)
     case 'add':
       return createValue(random, schema)
-    // Certificates differ in each run, so a typo at a random position would not be reproducible.
+    // Certificates differ in each run, so a typo in one would not be reproducible.
     case 'misspell':
-      return schema.isBase64 ? btoa(`x${atob(String(value))}`) : misspell(random, String(value))
+      return schema.isBase64 ? btoa('misspelled') : misspell(random, String(value))
     // Replicas are real processes, so integers grow less than quantities.
     case 'enlarge':
       return typeof value === 'number'
