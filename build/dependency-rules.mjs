@@ -9,7 +9,16 @@ import { dirname, join } from 'node:path'
 const layers = {
   main: ['platform', 'cluster offline', 'features', 'engine', 'hosts', 'cli'],
   'main/platform': ['files', 'settings workers'],
-  'main/cluster': ['kubeconfig', 'session', 'api', 'watch channels', 'live', 'model', 'diagnosis'],
+  'main/cluster': [
+    'kubeconfig',
+    'session',
+    'api',
+    'watch channels',
+    'live',
+    'model',
+    'diagnosis',
+    'forecast',
+  ],
   'main/offline': ['simulator', 'sample', 'snapshot'],
   'main/features': ['writes'],
   'main/features/resources': [],

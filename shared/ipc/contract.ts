@@ -9,6 +9,7 @@ import { diagnostics } from './diagnostics.ts'
 import { drift } from './drift.ts'
 import { events } from './events.ts'
 import { explorer } from './explorer.ts'
+import { forecast } from './forecast.ts'
 import { forwards } from './forwards.ts'
 import { helm } from './helm.ts'
 import { host } from './host.ts'
@@ -57,6 +58,7 @@ export const contract = {
   ...search,
   ...host,
   ...impact,
+  ...forecast,
   ...logs,
   ...objects,
   ...operations,

@@ -1,5 +1,6 @@
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
+import type { Forecast } from './forecast.ts'
 import { noParams, z } from './schemas.ts'
 import type { CrdReport } from './upgrade.ts'
 
@@ -27,12 +28,17 @@ export interface ImpactEffect {
   /** Sorted by `count`, highest first. */
   readonly causes: readonly ImpactCause[]
   readonly omittedCauses: number
+  /**
+   * `weakens`: something that was denied would be allowed. `evidence`: the details behind an entry of `breaks`.
+   * Other effects are notes.
+   */
+  readonly section?: 'weakens' | 'resolves' | 'evidence'
   /** A full report, which takes the role of `causes`. It adds nothing to the verdict. */
   readonly detail?: CrdReport
 }
 
 /** The predicted impact of a planned change on the rest of the cluster. */
-export interface Impact {
+export interface Impact extends Forecast {
   /** `none`: no impact check applies to the change. `pending`: still determining which checks apply. */
   readonly state: 'none' | 'pending' | 'running' | 'done'
   /** Existing objects evaluated so far, out of `total`. */

@@ -23,6 +23,17 @@ export type * from './events.ts'
 export { maxEventGroups } from './events.ts'
 export type * from './explorer.ts'
 export { filterActiveWork, type Work } from './filterActiveWork.ts'
+export type {
+  Break,
+  BreakOrigin,
+  BreakStep,
+  Forecast,
+  ForecastNote,
+  ForecastStatus,
+  OutageForecast,
+  OutageTarget,
+  Risks,
+} from './forecast.ts'
 export type { Forward, ForwardChoices, ForwardedPort, ForwardList } from './forwards.ts'
 export type * from './handlers.ts'
 export type * from './helm.ts'

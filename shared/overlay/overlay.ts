@@ -5,6 +5,8 @@ import { type OverlayQuery, type ParsedQuery, parseQuery } from './query.ts'
 export interface ObjectChange {
   readonly before: KubeObject | null
   readonly after: KubeObject | null
+  /** An eviction respects PodDisruptionBudgets, and an orphaning deletion keeps the object's dependents. */
+  readonly removal?: 'evict' | 'orphan'
 }
 
 export interface OverlayOptions {
@@ -51,7 +53,7 @@ export class Overlay {
     const key = object.metadata?.name ? keyOf(object) : String(this.#byObject.size)
     const entry: KindEntry = this.#byKind.get(kindKey) ?? { changes: new Map(), results: new WeakMap() }
     const earlier = entry.changes.get(key)
-    const netChange = earlier === undefined ? change : { before: earlier.before, after: change.after }
+    const netChange = earlier === undefined ? change : { ...change, before: earlier.before }
     entry.changes.set(key, netChange)
     entry.results = new WeakMap()
     this.#byKind.set(kindKey, entry)

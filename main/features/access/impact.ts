@@ -70,6 +70,14 @@ function openImpact(
       'Only RBAC is evaluated. Users may keep a permission through a group or another authorizer.',
       'Escalation paths that need an existing Pod or token Secret are not checked.',
     ]
-    return { state: 'done', checked: objects.length, total: objects.length, effects, gaps, assumptions }
+    return {
+      ...noImpact,
+      state: 'done',
+      checked: objects.length,
+      total: objects.length,
+      effects,
+      gaps,
+      assumptions,
+    }
   })
 }

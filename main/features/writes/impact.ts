@@ -45,6 +45,12 @@ function combineImpacts(impacts: readonly (Impact | undefined)[]): Impact {
     state: getOverallState(states),
     checked: available.reduce((sum, { checked }) => sum + checked, 0),
     total: available.reduce((sum, { total }) => sum + total, 0),
+    breaks: available
+      .flatMap(({ breaks }) => breaks)
+      .sort((a, b) => Number(a.when === 'later') - Number(b.when === 'later')),
+    resolves: available.flatMap(({ resolves }) => resolves),
+    notes: available.flatMap(({ notes }) => notes),
+    notPredicted: [...new Set(available.flatMap(({ notPredicted }) => notPredicted))],
     effects: available
       .flatMap(({ effects }) => effects)
       .sort((a, b) => severityOrder.indexOf(a.severity) - severityOrder.indexOf(b.severity)),

@@ -100,6 +100,7 @@ function buildImpact(scope: ImpactScope, audit: AuditSession, findings: FindingC
     ...getFindingEffects(findings.added, findings.resolved),
   ]
   return {
+    ...noImpact,
     state: state === 'loading' || state === 'running' || findings.isLoading ? 'running' : 'done',
     checked: done,
     total,

@@ -1,0 +1,4 @@
+/** Predicts what a change or an outage breaks, by running the diagnosis on the cluster as it would be. */
+
+export type { AdmissionSession, OpenAdmissionSession } from './admissionSession.ts'
+export type { AdmissionAnswer, AdmissionQuestion, RequiredWebhook } from './rules/admission.ts'

@@ -1,0 +1,58 @@
+/** What a forecast asks of admission. The admission feature answers without sending a dry run or calling a webhook. */
+
+import type { ClusterModel } from '#main/cluster/model/index.ts'
+import type { Steps } from '#shared/async/index.ts'
+import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+
+/** The cluster without or with the planned changes. */
+export type Side = 'before' | 'after'
+
+export interface AdmissionQuestion {
+  /**
+   * `pod`: the controllers create the next Pod, and the ReplicaSet or Job that owns it.
+   * `deploy`: the workload's deployer rolls it out again with the same spec.
+   */
+  readonly type: 'pod' | 'deploy'
+  readonly side: Side
+  /** A built-in workload as it is on that side. */
+  readonly workload: KubeObject
+  /** The name of its newest running Pod, which shows what mutating webhooks add. */
+  readonly samplePod: string | null
+}
+
+/** A webhook with `failurePolicy: Fail` that the request reaches. */
+export interface RequiredWebhook {
+  readonly configuration: LinkedObject
+  readonly name: string
+  /** False if a match condition or selector has an unknown result. */
+  readonly isCertain: boolean
+}
+
+/** Assumes that every webhook is available, and ignores ResourceQuotas. The forecast checks both itself. */
+export interface AdmissionAnswer {
+  /** The API server's error, with Secret values masked. Null unless the denial is certain. */
+  readonly denial: string | null
+  /** The policy, constraint or other object that denies the request, if the trace names one. */
+  readonly deniedBy: LinkedObject | null
+  /** Why the result is unknown, such as a policy that cannot be read. A webhook's own logic is not a gap. */
+  readonly gaps: readonly string[]
+  /** The Pod after defaults and mutation, as far as they are known. Null for `deploy`. */
+  readonly pod: KubeObject | null
+  readonly webhooks: readonly RequiredWebhook[]
+  /** The mutating webhooks that match the Pod, and whose changes no sample Pod shows. */
+  readonly unknownMutators: readonly string[]
+  /** What changes the template of a Deployment's new ReplicaSet, so that the controller creates more endlessly. */
+  readonly replicaSetMutator: { readonly object: LinkedObject; readonly isCertain: boolean } | null
+}
+
+/** Like the model, it never waits. It records what it lacks, and the caller loads that and asks again. */
+export interface AdmissionEvidence {
+  /** Undefined until the answer is available. */
+  admit(question: AdmissionQuestion): AdmissionAnswer | undefined
+  /**
+   * The webhooks, conversion webhooks, APIServices and policies that fail in `planned`, in the form that the
+   * problem list uses. Pass `current` twice for the cluster as it is.
+   */
+  findFailures(current: ClusterModel, planned: ClusterModel): Steps<readonly Failure[]>
+}
