@@ -24,7 +24,14 @@ const layers = {
   'main/features/resources': [],
   renderer: ['platform', 'routing', 'components', 'features', 'shell'],
   'renderer/platform': ['bridge jsx', 'live', 'keys'],
-  'renderer/components': ['ui', 'cel', 'charts diff panels yaml', 'graph problems table', 'matrix view'],
+  'renderer/components': [
+    'ui',
+    'cel',
+    'charts diff panels yaml',
+    'graph problems table',
+    'matrix view',
+    'forecast',
+  ],
   'renderer/features': [],
   shared: [
     'errors text',

@@ -1,7 +1,8 @@
 import { Suspense } from 'react'
 import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationDialog.ts'
+import { useOutageDialog } from '#renderer/components/panels/outage.ts'
 import { closeReview, useReviewPlan } from '#renderer/components/panels/review.ts'
-import { useRolloutDialog } from '#renderer/components/panels/rollout.ts'
+import { showRollout, useRolloutDialog } from '#renderer/components/panels/rollout.ts'
 import {
   closeStreamDialog,
   type StreamDialogRequest,
@@ -20,6 +21,10 @@ const OperationDialog = lazyNamed(
   async () => (await import('#renderer/features/operations/OperationDialog.tsx')).OperationDialog,
 )
 
+const OutageDialog = lazyNamed(
+  async () => (await import('#renderer/components/forecast/OutageDialog.tsx')).OutageDialog,
+)
+
 const loadAdmission = () => import('#renderer/features/admission/index.ts')
 const EnforceDialog = lazyNamed(async () => (await loadAdmission()).EnforceDialog)
 const ExceptionDialog = lazyNamed(async () => (await loadAdmission()).ExceptionDialog)
@@ -31,15 +36,26 @@ export function RequestedDialogs() {
   const plan = useReviewPlan()
   const operation = useOperationDialog()
   const rollout = useRolloutDialog()
+  const outage = useOutageDialog()
   return (
     <>
       <Suspense>{streamRequest && <StreamDialog request={streamRequest} />}</Suspense>
-      <Suspense>{plan && <PlanReview key={plan.id} plan={plan} onClose={closeReview} />}</Suspense>
+      <Suspense>
+        {plan && <PlanReview key={plan.id} plan={plan} onClose={closeReview} onNavigate={leaveReview} />}
+      </Suspense>
       <Suspense>{operation && <OperationDialog request={operation} onClose={closeOperation} />}</Suspense>
       <Suspense>{rollout?.type === 'enforce' && <EnforceDialog {...rollout} />}</Suspense>
       <Suspense>{rollout?.type === 'exempt' && <ExceptionDialog {...rollout} />}</Suspense>
+      <Suspense>{outage && <OutageDialog {...outage} />}</Suspense>
     </>
   )
+}
+
+/** Closing only the review would return to the form that opened it. */
+function leaveReview(): void {
+  closeReview()
+  closeOperation()
+  showRollout(null)
 }
 
 function StreamDialog({ request }: { readonly request: StreamDialogRequest }) {

@@ -13,11 +13,12 @@ export function objectKey({ kind, namespace, name }: LinkedObject): string {
 interface ObjectNameProps {
   readonly context: ContextId
   readonly object: LinkedObject
+  readonly omitKind?: boolean
 }
 
 /** An object's kind and name, linked if it exists. A Helm release has no `ref` and links to the Helm view. */
-export function ObjectName({ context, object }: ObjectNameProps): ReactNode {
-  const text = `${object.kind} ${object.name}`.trim()
+export function ObjectName({ context, object, omitKind }: ObjectNameProps): ReactNode {
+  const text = omitKind ? object.name : `${object.kind} ${object.name}`.trim()
   const { ref, kind, group, namespace, name } = object
   if (ref === null && (kind !== 'HelmRelease' || group)) return text
   const href = ref === null ? urlFor.helm(context, namespace, name) : urlFor.object(context, ref)

@@ -11,13 +11,14 @@ import { CertificatesCard } from './CertificatesCard.tsx'
 import { NodesCard } from './NodesCard.tsx'
 import styles from './Overview.module.css'
 import { ProblemsCard } from './ProblemsCard.tsx'
+import { RisksCard } from './RisksCard.tsx'
 import { ServerCard } from './ServerCard.tsx'
 import { WorkloadsCard } from './WorkloadsCard.tsx'
 
 /** Capacity requires watching full Pod objects. In larger clusters it is shown only on the Usage tab. */
 const maxPodsForCapacity = 5000
 
-/** The landing page of a context: problems first, then capacity and inventory. */
+/** The landing page of a context: problems and risks first, then capacity and inventory. */
 export function OverviewView({ context }: ContextProps): ReactNode {
   useForegroundProblems(context, useIsRecentlyVisible())
   const report = useProblems(context)
@@ -41,6 +42,7 @@ export function OverviewView({ context }: ContextProps): ReactNode {
       <h1 className="visually-hidden">{`Overview of ${contextLabel}`}</h1>
       <div className={styles.page}>
         <ProblemsCard context={context} report={report} namespaces={namespaces} />
+        <RisksCard context={context} areProblemsLoaded={report?.complete === true} />
         {usage !== null && <CapacityTotals usage={usage} />}
         {overview !== null && (
           <div className={styles.columns}>

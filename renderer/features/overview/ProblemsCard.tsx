@@ -10,7 +10,7 @@ import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Card, CardLink } from './Card.tsx'
-import { ProblemRow } from './ProblemRow.tsx'
+import { CurrentProblemRow } from './CurrentProblemRow.tsx'
 import styles from './Problems.module.css'
 import { ViolationsRow } from './ViolationsRow.tsx'
 
@@ -44,7 +44,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
           {...rowKeyTargetProps}
         >
           {visible.map(problem => (
-            <ProblemRow key={problem.id} context={context} problem={problem} />
+            <CurrentProblemRow key={problem.id} context={context} problem={problem} />
           ))}
         </ol>
       )}

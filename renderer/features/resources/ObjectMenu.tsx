@@ -7,6 +7,7 @@ import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { kindInfoForResource } from '#shared/kinds/index.ts'
 import { toMenuEntries } from './OperationButtons.tsx'
 import type { OperationAction } from './operationActions.ts'
+import { getOutageActions } from './outageActions.ts'
 import { usePermissions } from './permissions.ts'
 import { filterAvailableActions, getStreamActions } from './streamActions.ts'
 
@@ -47,6 +48,7 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
           { id: 'yaml', label: 'YAML', keys: 'y', run: () => open('yaml') },
           { id: 'name', label: 'Copy name', run: () => void copyText(ref.name, 'the name') },
           { id: 'access', label: 'Who can access…', run: () => navigate(urlFor.whoCan(context, ref)) },
+          ...getOutageActions(context, ref),
         ]
       : [{ id: 'heading', label: targetLabel, isDisabled: true, run: onClose }]),
     ...objectActions.filter(allows),

@@ -1,15 +1,17 @@
-import { useEffect, useMemo, useState } from 'react'
+import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
+import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
+import { PlanForecast } from '#renderer/components/forecast/PlanForecast.tsx'
 import { Button, Chip, Consequences, EmptyState } from '#renderer/components/ui/index.ts'
 import { diffTexts } from '#shared/diff/index.ts'
 import type { Consequence, Plan } from '#shared/ipc/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 import { getStepStatus } from './format.ts'
-import { ImpactSection } from './ImpactSection.tsx'
 import { PatchMenu } from './PatchMenu.tsx'
 import { PlanSteps } from './StepTable.tsx'
 import { getListedSteps, getMainStep, getSendableSteps } from './sendable.ts'
 import type { DraftState } from './useDraft.ts'
+import { useForecast } from './useForecast.ts'
 import styles from './Writes.module.css'
 
 export interface EditDiffProps {
@@ -18,8 +20,9 @@ export interface EditDiffProps {
   readonly plan: Plan | null
   /** The text is a patch rather than a full object. */
   readonly isPatch: boolean
-  /** The review is open and shows the impact itself. */
+  /** The review is open and shows the forecast itself. */
   readonly isReviewing: boolean
+  readonly locate: OriginLocator
   /** Deletes and recreates the object in order to change an immutable field. */
   readonly onRecreate: () => void
   readonly onUpdateStatus: () => void
@@ -49,12 +52,12 @@ export function EditDiff(props: EditDiffProps) {
   )
 }
 
-interface DryRunResultProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing'> {
+interface DryRunResultProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing' | 'locate'> {
   readonly plan: Plan
   readonly onRecreate: (() => void) | null
 }
 
-function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunResultProps) {
+function DryRunResult({ plan, isReviewing, locate, onRecreate, onUpdateStatus }: DryRunResultProps) {
   const mainStep = getMainStep(plan.steps)
   const statusGroups = Map.groupBy(
     getListedSteps(plan.steps).map(step => getStepStatus(step)),
@@ -78,12 +81,19 @@ function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunR
         )}
       </div>
       <div className="scroll-page gap-2">
-        {!isReviewing && <ImpactSection plan={plan} steps={getSendableSteps(plan.steps)} />}
+        {!isReviewing && <DraftForecast plan={plan} locate={locate} />}
         <Consequences consequences={plan.consequences.filter(item => plan.canSend || isDraftNote(item))} />
         <PlanSteps steps={plan.steps} links={{ context: plan.context }} selection={null} />
       </div>
     </>
   )
+}
+
+function DraftForecast({ plan, locate }: Pick<DryRunResultProps, 'plan' | 'locate'>): ReactNode {
+  const { impact, error, isApplicable } = useForecast(plan, new Set(getSendableSteps(plan.steps)))
+  // The plan is gone once it is applied.
+  if (!isApplicable || error?.reason === 'NoPlan') return null
+  return <PlanForecast context={plan.context} impact={impact} error={error} locate={locate} />
 }
 
 /** Debounced so that diffing a long text does not slow down typing. */

@@ -1,5 +1,7 @@
-import { type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { type KeyboardEvent, type RefObject, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
+import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
 import { draftsToReview } from '#renderer/components/panels/review.ts'
 import {
   announce,
@@ -23,6 +25,7 @@ import { EditFooter } from './EditFooter.tsx'
 import { EditHeader } from './EditHeader.tsx'
 import { EditNotices } from './EditNotices.tsx'
 import { type ApplyMethodName, getValidationMode } from './methods.ts'
+import { findOriginPosition } from './originPosition.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { RecreateDialog } from './RecreateDialog.tsx'
 import { useDraft } from './useDraft.ts'
@@ -63,14 +66,15 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const { plan } = planner
   const validationMode = getValidationMode(planner.choices.name, draft?.ref !== null)
   const [reviewPlan, setReviewPlan] = useState<Plan | null>(null)
-  const isMergePaused =
-    planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || validationMode === 'patch'
+  const isPatch = validationMode === 'patch'
+  const isMergePaused = planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || isPatch
   const liveMerge = useLiveMerge(draftState, editorRef, isMergePaused)
   const { review, conflictsRef } = useReviewFlow(planner, draft?.id ?? '', setReviewPlan)
   const [isSaving, setIsSaving] = useState(false)
   const recreate = useRecreate(plan, () => review('create'))
   const isSending = draft?.isSending === true
   const closeReview = (): void => setReviewPlan(null)
+  const locate = createLocator(text, isPatch, editorRef, closeReview)
   const saveInstead = (): void => {
     closeReview()
     setIsSaving(true)
@@ -118,9 +122,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
         }
         second={
           <EditDiff
-            draftState={draftState}
-            plan={plan}
-            isPatch={validationMode === 'patch'}
+            {...{ draftState, plan, isPatch, locate }}
             isReviewing={reviewPlan !== null}
             onRecreate={recreate.start}
             onUpdateStatus={updateStatus}
@@ -135,10 +137,34 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
       />
       <EditFooter {...editorProps} onReview={review} isSaving={isSaving} onSavingChange={setIsSaving} />
       {reviewPlan !== null && (
-        <PlanReview plan={reviewPlan} onSent={planner.clearPlan} onSave={saveInstead} onClose={closeReview} />
+        <PlanReview
+          plan={reviewPlan}
+          locate={locate}
+          onSent={planner.clearPlan}
+          onSave={saveInstead}
+          onClose={closeReview}
+        />
       )}
     </div>
   )
+}
+
+function createLocator(
+  text: string,
+  isPatch: boolean,
+  editorRef: RefObject<ManifestEditorHandle | null>,
+  closeReview: () => void,
+): OriginLocator {
+  return origin => {
+    const position = findOriginPosition(text, origin, isPatch)
+    if (position === null) return null
+    const reveal = (): void => {
+      // The editor cannot receive the focus while the dialog is open.
+      flushSync(closeReview)
+      editorRef.current?.goTo(position.line, position.column)
+    }
+    return { line: position.line, reveal }
+  }
 }
 
 /** Runs a dry run, then focuses any unresolved conflicts or opens the review. */

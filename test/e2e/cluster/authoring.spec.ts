@@ -36,13 +36,16 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
   await expect(problems).toContainText("undefined field 'replicaz'. Did you mean replicas?")
 
   await page.keyboard.press('ControlOrMeta+s')
-  const impact = page.getByRole('dialog').getByRole('region', { name: 'Impact' })
-  await expect(impact).toContainText(`Checked ${deploymentCount} existing objects`)
-  await expect(impact.getByRole('paragraph').first()).toHaveText(
-    `Would deny ${deploymentCount} existing Deployments`,
-  )
-  await expect(impact).toContainText('no such key: replicaz')
-  await expect(impact.getByRole('link', { name: 'blog/blog' })).toHaveAttribute(
+  const forecast = page.getByRole('dialog').getByRole('region', { name: 'Forecast' })
+  await expect(page.getByRole('button', { name: 'Apply anyway' })).toBeEnabled()
+  await forecast.getByRole('button', { name: /^Not predicted/ }).click()
+  await forecast.getByText('Details and other effects').click()
+  await expect(forecast).toContainText(`Checked ${deploymentCount} existing objects`)
+  await expect(
+    forecast.getByRole('list', { name: 'Other effects' }).getByRole('paragraph').first(),
+  ).toHaveText(`Would deny ${deploymentCount} existing Deployments`)
+  await expect(forecast).toContainText('no such key: replicaz')
+  await expect(forecast.getByRole('link', { name: 'blog/blog' })).toHaveAttribute(
     'href',
     /deployments\/blog\/blog/,
   )
@@ -73,9 +76,9 @@ spec:
     await page.getByRole('textbox', { name: 'Filter findings' }).fill('forgotten')
     await page.getByRole('option', { name: /no binding/i }).click()
     await page.getByRole('button', { name: 'Review fix…' }).click()
-    const impact = page.getByRole('region', { name: 'Impact' })
-    await expect(impact).toContainText('Would resolve 1 finding')
-    await expect(impact).toContainText('Would warn about 2 existing StatefulSets')
+    const forecast = page.getByRole('region', { name: 'Forecast' })
+    await expect(forecast).toContainText('Would resolve 1 finding')
+    await expect(forecast).toContainText('Would warn about 2 existing StatefulSets')
     await page.getByRole('button', { name: /^Apply to/ }).click()
     await expect
       .poll(async () => (await cluster.kubectl(['get', bindingKind, 'forgotten-binding'])).code)

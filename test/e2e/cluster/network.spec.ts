@@ -63,9 +63,9 @@ test('explains a connection, updates for a new policy, and previews its deletion
       .getByRole('dialog', { name: 'Delete redis-clients' })
       .getByRole('button', { name: 'Review' })
       .click()
-    const impact = page.getByRole('region', { name: 'Impact' })
-    await expect(impact).toContainText(/Would allow traffic on \d+ connections/)
-    await expect(impact).toContainText('To StatefulSet shop/redis: All ports')
+    const forecast = page.getByRole('region', { name: 'Forecast' })
+    await expect(forecast).toContainText(/Would allow traffic on \d+ connections/)
+    await expect(forecast).toContainText('To StatefulSet shop/redis: All ports')
   } finally {
     await cluster.kubectl(['delete', 'networkpolicy', 'redis-clients', '-n', 'shop'])
   }

@@ -7,6 +7,7 @@ import { deployment, namespaces, nativeCase, scopeLabel, workloads } from '../..
 import { readUpstreamCases } from '../../support/upstreamCases.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
+import { sendButton } from '../review.ts'
 import { tracePath } from '../trace.ts'
 
 let cluster: Cluster
@@ -38,12 +39,12 @@ async function isDenied(namespace: string, name: string): Promise<boolean> {
   return stderr.includes('denied request')
 }
 
-/** Opens the review, checks its impact, and applies the change. */
+/** Opens the review, checks its forecast, and applies the change. */
 async function reviewAndApply(page: Page, form: Locator, headline: string): Promise<void> {
   await expectAccessible(page)
   await form.getByRole('button', { name: 'Review…' }).click()
-  await expect(page.getByRole('region', { name: 'Impact' })).toContainText(headline)
-  await page.getByRole('button', { name: /^Apply to/ }).click()
+  await expect(page.getByRole('region', { name: 'Forecast' })).toContainText(headline)
+  await sendButton(page).click()
   await expect(page.getByRole('dialog')).toHaveCount(0)
 }
 

@@ -4,6 +4,7 @@ import { startWriteHarness } from '../../live/writesEngine.ts'
 import { reportBudget } from '../../support/budget.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { runCommand } from '../navigation.ts'
+import { sendButton, sendReview } from '../review.ts'
 
 let cluster: Cluster
 
@@ -95,7 +96,7 @@ test('applies documents in dependency order and retries one that a policy denied
   await expect(requests.nth(1)).toContainText('CustomResourceDefinition')
   await expectAccessible(page)
 
-  await page.keyboard.press('Control+Enter')
+  await sendReview(page)
   const results = page.getByRole('list', { name: 'Results' })
   await expect(results.getByText('done', { exact: true })).toHaveCount(3)
   const failed = results.getByRole('listitem').filter({ hasText: 'failed' })
@@ -106,13 +107,14 @@ test('applies documents in dependency order and retries one that a policy denied
   // The API server takes a moment to stop enforcing a deleted binding.
   await expect(async () => {
     await page.getByRole('button', { name: 'Retry failed' }).press('Enter')
-    const submitButton = page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })
-    const isEnabled = await submitButton.isEnabled()
+    await expect(sendButton(page)).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Skip forecast' })).toBeHidden()
+    const isEnabled = await sendButton(page).isEnabled()
     if (!isEnabled) await page.keyboard.press('Escape')
     expect(isEnabled).toBe(true)
   }).toPass()
   await expect(page.getByRole('dialog')).toContainText('replicas')
-  await page.keyboard.press('Control+Enter')
+  await sendReview(page)
   await expect(results.getByRole('listitem')).toHaveText([/^done.*Deployment/])
   const { stdout } = await cluster.kubectl(['get', 'deploy,lanterns', '-n', 'shop', '-o', 'name'])
   expect(stdout.trim().split('\n')).toEqual(['deployment.apps/web', 'lantern.example.com/first'])
@@ -252,13 +254,13 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
       /data.first.*old-edited.*you/,
     ])
     await expectAccessible(page)
-    await page.keyboard.press('Control+Enter')
+    await sendReview(page)
     const results = page.getByRole('list', { name: 'Results' })
     await expect(results).toContainText('done')
     await expect(manifest).toHaveCount(0)
     expect((await otherClient.get(ref)).data).toMatchObject({ first: 'old-edited', second: 'old' })
     await results.getByRole('button', { name: /^Undo/ }).press('Enter')
-    await review.getByRole('button', { name: /^(Apply to|Delete from)/ }).press('Enter')
+    await sendReview(page)
     await expect(results).toContainText(/done.*restore/)
     expect((await otherClient.get(ref)).data).toMatchObject({ first: 'old' })
   } finally {
@@ -280,7 +282,7 @@ test('cancels and resumes applying 500 documents, and requires typed confirmatio
   await page.keyboard.press('Control+s')
   const review = page.getByRole('dialog')
   await expect(review).toContainText('500 of 500 requests selected')
-  await review.getByRole('button', { name: /^Apply to/ }).press('Enter')
+  await sendReview(page)
   const resultsPanel = page.getByRole('region', { name: 'Change results' })
   await resultsPanel.getByRole('button', { name: 'Cancel' }).press('Enter')
   await expect(resultsPanel.getByRole('status')).toContainText('canceled')

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { closeDialogs, goTo, openInSidebar } from '../navigation.ts'
+import { sendButton } from '../review.ts'
 
 async function openObjectFromList(page: Page, kind: string, path: string) {
   await expect(page.getByRole('navigation', { name: 'Cluster' })).toBeVisible()
@@ -20,7 +21,7 @@ async function openObjectFromList(page: Page, kind: string, path: string) {
 
 /** Closes the review, and then discards the changes in the dialog that opened it. */
 async function closeReview(page: Page): Promise<void> {
-  await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeVisible()
+  await expect(sendButton(page)).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Review' })).toBeVisible()
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
+import { sendButton, sendReview } from '../review.ts'
 
 test('opens the action dialogs of a Deployment, then scales and restarts it', async ({ page, open }) => {
   await open()
@@ -224,7 +225,7 @@ test('a stuck Namespace links to the object that blocks it, and is deleted once 
   await expect(page.getByRole('dialog')).toContainText(
     'Resources that the controller would clean up may be left behind',
   )
-  await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeDisabled()
+  await expect(sendButton(page)).toBeDisabled()
   await page.keyboard.type('settlement-calendar')
   await submitReview(page)
   await page.goBack()
@@ -251,8 +252,7 @@ async function runAction(page: Page, label: string): Promise<void> {
 
 /** Submits the review and waits for the write to succeed. */
 async function submitReview(page: Page): Promise<void> {
-  await expect(page.getByRole('button', { name: /^(Apply to|Delete from)/ })).toBeEnabled()
-  await page.keyboard.press('Control+Enter')
+  await sendReview(page)
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await expect(results(page)).toContainText('done')
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand, sidebar } from '../navigation.ts'
+import { sendButton } from '../review.ts'
 
 const snapshotYaml = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -62,7 +63,7 @@ test('tries a policy in another cluster, saves its YAML and applies it', async (
   expect(yaml.match(/^kind: \w+/gm)).toHaveLength(3)
   expect(yaml).not.toMatch(/uid|resourceVersion|status/)
   await page.getByRole('button', { name: 'Review…' }).click()
-  await review.getByRole('button', { name: /^Apply to/ }).click()
+  await sendButton(page).click()
   await expect(review).toBeHidden()
   await page.evaluate(() => location.assign('#/c/sample/policies'))
   await expect(

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test'
 import { startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
+import { sendReview } from '../review.ts'
 
 const activeView = (page: Page) => page.locator('[data-view-active]')
 const manifestEditor = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
@@ -32,7 +33,7 @@ test('applies manifests', async ({ page, open }) => {
     const review = page.getByRole('dialog')
     await expect(review.getByRole('listitem').filter({ hasText: 'data' }).first()).toContainText('you')
     await expectAccessible(page)
-    await page.keyboard.press('ControlOrMeta+Enter')
+    await sendReview(page)
     const results = page.getByRole('list', { name: 'Results' })
     await expect(results).toContainText('done')
     await results.getByRole('link', { name: /new-config/ }).press('Enter')
@@ -47,7 +48,7 @@ test('applies manifests', async ({ page, open }) => {
     await undo.press('Enter')
     await expect(review).toContainText('new-config')
     await expectAccessible(page)
-    await page.keyboard.press('ControlOrMeta+Enter')
+    await sendReview(page)
     await expect(review).toHaveCount(0)
     await expect(results.getByText('done', { exact: true })).toBeVisible()
     await results.getByRole('link', { name: /delete .*new-config/ }).press('Enter')
@@ -69,7 +70,7 @@ test('applies manifests', async ({ page, open }) => {
     const review = page.getByRole('dialog')
     await expect(review.getByRole('list', { name: 'Requests' }).getByRole('listitem')).toHaveCount(2)
     await expectAccessible(page)
-    await page.keyboard.press('ControlOrMeta+Enter')
+    await sendReview(page)
     await expect(page.getByRole('list', { name: 'Results' }).getByText('done', { exact: true })).toHaveCount(
       2,
     )
@@ -83,8 +84,7 @@ test('shows tokens and failed requests in the results', async ({ page, open }) =
     await goTo(page, 'o/core/v1/serviceaccounts/shop/default')
     await activeView(page).getByRole('button', { name: 'Create token…' }).press('Enter')
     await page.getByRole('dialog').getByRole('button', { name: 'Review' }).press('Enter')
-    await expect(page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })).toBeEnabled()
-    await page.keyboard.press('ControlOrMeta+Enter')
+    await sendReview(page)
     const results = page.getByRole('list', { name: 'Results' })
     await results.getByRole('button', { name: 'Show response' }).press('Enter')
     await expect(results.getByRole('button', { name: 'Copy' })).toBeFocused()
@@ -158,7 +158,7 @@ test('reports a field manager conflict and takes ownership of only the selected 
   await manifestEditor(page).focus()
   await page.keyboard.press('ControlOrMeta+s')
   await expect(page.getByRole('dialog')).toContainText('Takes ownership of spec.replicas from')
-  await page.keyboard.press('ControlOrMeta+Enter')
+  await sendReview(page)
   await expect(page.getByRole('list', { name: 'Results' })).toContainText('done')
 })
 

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
+import { sendReview } from '../review.ts'
 
 const activeView = (page: Page) => page.locator('[data-view-active]')
 const manifestEditor = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
@@ -29,10 +30,7 @@ async function openSecondWindow(
   await otherPage.goto(`${new URL(page.url()).origin}/#/c/sample/journal`)
   await expect(activeView(otherPage)).toBeVisible()
   const submitReview = async () => {
-    await expect(
-      otherPage.getByRole('dialog').getByRole('button', { name: /^(Apply to|Delete from)/ }),
-    ).toBeEnabled()
-    await otherPage.keyboard.press('Control+Enter')
+    await sendReview(otherPage)
     await expect(otherPage.getByRole('dialog')).toHaveCount(0)
     await expect(otherPage.getByRole('list', { name: 'Results' })).toContainText('done')
   }

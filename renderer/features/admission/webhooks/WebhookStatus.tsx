@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react'
+import { openOutage, outageLabel } from '#renderer/components/panels/outage.ts'
 import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { getStatusDisplay } from '#renderer/components/problems/webhookStatus.ts'
@@ -39,6 +40,7 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
   const health = findingsView?.webhooks.find(({ id }) => id === entry.id)
   if (findingsView === null || health === undefined) return null
   const { tone, label } = getStatusDisplay(health)
+  const { phase, configuration, name } = entry.webhook
   const [warning] = health.events
   const details = buildDefinitions({
     [outcomeLabels[testResult?.outcome ?? 'unknown']]: testResult?.message,
@@ -69,6 +71,9 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
             <Button onPress={() => probeServersForFindings(context)}>Check TLS</Button>
           </span>
         )}
+        <Button onPress={() => openOutage(context, { type: 'webhook', phase, configuration, name })}>
+          {outageLabel}
+        </Button>
         <ReadSecretsButton context={context} result={findingsView} />
       </div>
       <div aria-live="polite">{details.length > 0 && <DefinitionList items={details} />}</div>

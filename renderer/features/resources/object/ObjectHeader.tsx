@@ -16,6 +16,7 @@ import {
 } from '#shared/kinds/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
 import { findKind, getInapplicableActions, getOperationActions } from '../operationActions.ts'
+import { getOutageActions } from '../outageActions.ts'
 import { usePermissions } from '../permissions.ts'
 import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
 import { useCurrentObject } from './currentObject.ts'
@@ -172,6 +173,11 @@ function Actions() {
           Edit
         </Button>
       )}
+      {getOutageActions(context, ref).map(({ id, label, run }) => (
+        <Button key={id} onPress={run}>
+          {label}
+        </Button>
+      ))}
       <OperationButtons actions={operations.filter(allows)} maxButtons={2} />
     </>
   )

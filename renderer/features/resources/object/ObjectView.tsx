@@ -11,6 +11,7 @@ import type { Resource } from '#shared/kube/index.ts'
 import { FeatureSlots } from '../featureSlots.ts'
 import { usePaletteActions } from '../list/viewActions.ts'
 import { findKind, getInapplicableActions, getOperationActions } from '../operationActions.ts'
+import { getOutageActions } from '../outageActions.ts'
 import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
 import { CurrentObjectProvider, useCurrentObject } from './currentObject.ts'
 import { EventsTab } from './EventsTab.tsx'
@@ -55,6 +56,7 @@ export function ObjectView({ context, objectRef, tab: tabId, violation }: Object
   usePaletteActions(() => [
     editAction,
     ...filterAvailableActions(actions, entry),
+    ...getOutageActions(context, objectRef).map(action => ({ ...action, title: action.label })),
     ...operations.map(operation => ({ ...operation, title: `${operation.label} ${objectRef.name}` })),
   ])
   if (value === null || object === null)

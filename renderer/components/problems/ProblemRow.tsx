@@ -1,36 +1,45 @@
-import { memo, type ReactNode, useState } from 'react'
-import { ObjectName, objectKey } from '#renderer/components/problems/CauseNotice.tsx'
-import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
-import { Age, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
-import type { ContextProps } from '#renderer/components/view/props.ts'
-import { formatAddress, urlFor } from '#renderer/routing/index.ts'
+import { type ReactNode, useState } from 'react'
+import { Age, Icon, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
-import { healthTone } from '#shared/kinds/index.ts'
-import { isEqual } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { CardLink } from './Card.tsx'
-import styles from './Problems.module.css'
+import { ObjectName, objectKey } from './CauseNotice.tsx'
+import { LinkedMessage } from './LinkedMessage.tsx'
+import styles from './ProblemRow.module.css'
 
-interface ProblemRowProps extends ContextProps {
+interface ProblemProps {
+  readonly context: ContextId
   readonly problem: ClusterProblem
 }
 
-const stateLabels: Readonly<Record<ClusterProblem['state'], string>> = {
-  degraded: 'Failing',
-  progressing: 'Warning',
-  unknown: 'Unknown',
+interface ProblemRowProps extends ProblemProps {
+  /** The icon, and its text for screen readers. */
+  readonly status: { readonly tone: Tone; readonly label: string }
+  readonly actions: ReactNode
+  /** Fits the collapsed row on one line, without its objects. */
+  readonly isCompact?: boolean
+  /** Shown first in the expanded row. */
+  readonly children?: ReactNode
 }
+
 const maxCollapsedAffected = 2
 const maxCollapsedChain = 3
 
 /**
- * A row for one cluster problem, with its `chain` of causes and the objects it affects. Expanding the row
+ * A row for a current or predicted problem, with its `chain` of causes and the objects it affects. Expanding the row
  * shows the supporting messages (`evidence`) and the suggested fix.
  */
-export const ProblemRow = memo(function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
+export function ProblemRow({
+  context,
+  problem,
+  status,
+  actions,
+  isCompact,
+  children,
+}: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
-  const { state, title, detail, since, finding } = problem
-  const firstAffectedRef = problem.affected.find(({ ref }) => ref !== null)?.ref
+  const { title, detail, since } = problem
+  const [preview] = detail.slice(0, 400).split('\n')
   return (
     <li className={styles.row}>
       <button
@@ -40,22 +49,15 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
         onClick={() => setIsExpanded(!isExpanded)}
       >
         <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
-        <StatusIcon tone={healthTone(state) ?? 'unknown'} />
-        <span className="visually-hidden">{`${stateLabels[state]}: `}</span>
+        <StatusIcon tone={status.tone} />
+        <span className="visually-hidden">{`${status.label}: `}</span>
         <strong className="card-title break-anywhere">{title}</strong>
+        {isCompact && !isExpanded && <span className="fill ellipsis secondary-text">{preview}</span>}
       </button>
       <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
-      <span className="action-row">
-        {finding !== '' && <CardLink to={urlFor.findings(context, finding)}>Finding</CardLink>}
-        <CardLink to={formatAddress({ view: 'timeline', context, since: '', problem: problem.id })}>
-          Changes
-        </CardLink>
-        {firstAffectedRef && <CardLink to={urlFor.object(context, firstAffectedRef, 'tree')}>Map</CardLink>}
-      </span>
-      {!isExpanded && detail !== '' && (
-        <p className={styles.preview}>{detail.slice(0, 400).split('\n')[0]}</p>
-      )}
-      <p className={styles.objects}>
+      <span className="action-row">{actions}</span>
+      {!isCompact && !isExpanded && detail !== '' && <p className={styles.preview}>{preview}</p>}
+      <p className={styles.objects} hidden={isCompact && !isExpanded}>
         <span>
           {(isExpanded
             ? problem.chain
@@ -76,6 +78,7 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
       </p>
       {isExpanded && (
         <div className={styles.detail}>
+          {children}
           <LinkedMessage
             context={context}
             namespace={problem.affected[0]?.namespace ?? ''}
@@ -100,13 +103,14 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
       )}
     </li>
   )
-}, isEqual)
+}
 
-function AffectedObjects({
+/** The affected objects that are not in the chain. */
+export function AffectedObjects({
   context,
   problem,
   limit,
-}: ProblemRowProps & { readonly limit: number }): ReactNode {
+}: ProblemProps & { readonly limit: number }): ReactNode {
   const { responsibleObject, chain, affected, affectedCount, podCount } = problem
   const outsideChain = affected.filter(
     object => !chain.some(chainObject => objectKey(chainObject) === objectKey(object)),

@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react'
+import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
+import { Button, ContextName } from '#renderer/components/ui/index.ts'
+import { useContextEntry } from '#renderer/platform/live/index.ts'
+import type { Break, Plan } from '#shared/ipc/index.ts'
+import styles from './Writes.module.css'
+
+interface ReviewActionsProps {
+  readonly plan: Plan
+  readonly breaks: readonly Break[]
+  readonly canSend: boolean
+  readonly locate: OriginLocator | undefined
+  readonly onSend: () => void
+  readonly onSave: (() => void) | undefined
+  readonly onClose: () => void
+}
+
+/** The footer of a review. Sending is the main action only if the forecast found no break. */
+export function ReviewActions(props: ReviewActionsProps): ReactNode {
+  const { plan, breaks, canSend, locate, onSend, onSave, onClose } = props
+  const contextEntry = useContextEntry(plan.context)
+  const contextLabel = contextEntry?.label ?? plan.context
+  const labels = plan.steps.every(({ method }) => method === 'DELETE')
+    ? { normal: `Delete from ${contextLabel}`, anyway: 'Delete anyway' }
+    : { normal: `Apply to ${contextLabel}`, anyway: 'Apply anyway' }
+  const hasBreaks = breaks.length > 0
+  const origin = breaks.find(problem => problem.origin !== null)?.origin
+  const line = origin && locate?.(origin)
+  return (
+    <>
+      <span className="row small grow" data-context-color={contextEntry?.color ?? 11}>
+        <span className={styles.stripe} />
+        Context: <ContextName entry={contextEntry} />
+      </span>
+      {onSave && <Button onPress={onSave}>Save as file…</Button>}
+      <Button onPress={onClose}>Cancel</Button>
+      <Button variant={hasBreaks ? 'plain' : 'primary'} keys="Mod ↵" isDisabled={!canSend} onPress={onSend}>
+        <span title={contextEntry?.name}>{hasBreaks ? labels.anyway : labels.normal}</span>
+      </Button>
+      {line && <Button variant="primary" onPress={line.reveal}>{`Back to line ${line.line}`}</Button>}
+    </>
+  )
+}
