@@ -2,7 +2,6 @@ import { createInterface } from 'node:readline/promises'
 import { type Command, Option } from 'commander'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Consequence, Plan, PlanStep, Run } from '#shared/ipc/index.ts'
-import { isCrdUpdate } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatDiff } from './diff.ts'
 import { ExitError, UsageError } from './exit.ts'
@@ -15,6 +14,7 @@ import { hangingIndent, oneLine, printError } from './terminal.ts'
 interface ApplyOptions extends ManifestOptions {
   readonly dryRun: 'server' | 'none'
   readonly yes: boolean
+  readonly forecast: boolean
 }
 
 export function addApply(program: Command): void {
@@ -26,6 +26,7 @@ export function addApply(program: Command): void {
         .default('none'),
     )
     .option('-y, --yes', 'apply without confirmation, even if a webhook rejects the dry run', false)
+    .option('--no-forecast', 'do not check what the change would break')
     .addHelpText(
       'after',
       '\nExit codes: 0 applied, 1 rejected or not confirmed, 2 usage or input error, 3 cluster unreachable.',
@@ -43,7 +44,7 @@ async function apply(options: ApplyOptions): Promise<void> {
     if (needsPrompt) for (const line of steps.flatMap(formatDiff)) console.log(line)
     plan.consequences.forEach(printConsequence)
     for (const step of steps) if (step.problem === undefined) console.log(oneLine(formatPreview(step)))
-    if (isDryRun) await printImpact(source, plan)
+    if (isDryRun && options.forecast) await printImpact(source, plan)
     const isRejected = steps.some(({ problem }) => problem !== undefined)
     if (isRejected && !isDryRun) console.error('No changes were applied.')
     if (isRejected) return false
@@ -55,7 +56,7 @@ async function apply(options: ApplyOptions): Promise<void> {
           : 'Cannot apply: the read-only settings cannot be read. Repair the settings file and try again.',
       )
     if (!plan.canSend) return true
-    if (needsPrompt || steps.some(isCrdUpdate)) await printImpact(source, plan)
+    if (options.forecast) await printImpact(source, plan)
     const confirmation = await confirm(plan, options.yes)
     if (confirmation === null) console.error('Canceled. No changes were applied.')
     return confirmation !== null && executePlan(source, plan, confirmation)

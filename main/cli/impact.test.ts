@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import { noImpact } from '#main/features/writes/predictor.ts'
 import type { Impact, Plan } from '#shared/ipc/index.ts'
 import { printImpact } from './impact.ts'
 import type { OpenedSource } from './session.ts'
 
-const noImpact: Impact = { state: 'none', checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }
 const plan = { id: 'p', steps: [{ index: 0, isUnchanged: false }] } as unknown as Plan
 
 afterEach(() => {

@@ -1,8 +1,10 @@
 import { waitForSettled } from '#main/cluster/live/index.ts'
-import { type Impact, type ImpactEffect, isCrdUpdate, type Plan } from '#shared/ipc/index.ts'
+import type { Break, Impact, ImpactEffect, Plan } from '#shared/ipc/index.ts'
+import { formatResultObject } from '#shared/printing/results.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { formatClusterProblem } from './problems.ts'
 import type { OpenedSource } from './session.ts'
-import { oneLine } from './terminal.ts'
+import { indentLines, oneLine } from './terminal.ts'
 import { formatCrdDetails } from './upgradeOutput.ts'
 
 const timeoutMs = 20_000
@@ -11,33 +13,65 @@ const maxCauses = 3
 const maxCrdLines = 10
 const prefixBySeverity = { danger: 'danger', warning: 'warning', unknown: 'note', info: 'note' } as const
 
-const isSettled = ({ state }: Impact): boolean => state === 'done' || state === 'none'
+export const breakLabels: Readonly<Record<Break['when'], string>> = {
+  now: 'Breaks now',
+  later: 'Breaks later',
+}
 
-/** Prints the impact of a plan on standard error. Rejects only if the command is interrupted. */
-export async function printImpact({ engine, signal }: OpenedSource, plan: Plan): Promise<void> {
-  const steps = plan.steps
-    .filter(step => (step.problem === undefined && !step.isUnchanged) || isCrdUpdate(step))
-    .map(({ index }) => index)
-  if (steps.length === 0) return
+export const isSettled = ({ state }: Impact): boolean => state === 'done' || state === 'none'
+
+/** Returns the impact of all steps, or the results so far after the timeout. */
+export function readImpact({ engine, signal }: OpenedSource, plan: Plan, limitMs: number): Promise<Impact> {
+  const params = { plan: plan.id, steps: [...plan.steps.keys()] }
   const noticeTimer = setTimeout(
     () => process.stderr.isTTY && console.error('Checking impact…'),
     noticeAfterMs,
   )
+  return waitForSettled(
+    notify => engine.handlers['impact.ofPlan'](params, notify),
+    isSettled,
+    signal,
+    limitMs,
+  ).finally(() => clearTimeout(noticeTimer))
+}
+
+/** Prints the impact of a plan on standard error. Rejects only if the command is interrupted. */
+export async function printImpact(source: OpenedSource, plan: Plan): Promise<void> {
+  if (plan.steps.every(step => step.isUnchanged)) return
   try {
-    const openStream = (notify: () => void) =>
-      engine.handlers['impact.ofPlan']({ plan: plan.id, steps }, notify)
-    for (const line of formatImpact(await waitForSettled(openStream, isSettled, signal, timeoutMs)))
-      console.error(line)
+    const impact = await readImpact(source, plan, timeoutMs)
+    for (const line of [...formatForecast(impact), ...formatGaps(impact)]) console.error(oneLine(line))
   } catch (error) {
-    if (signal.aborted) throw error
+    if (source.signal.aborted) throw error
     console.error(oneLine(`note: The impact is unknown. ${error instanceof Error ? error.message : error}`))
-  } finally {
-    clearTimeout(noticeTimer)
   }
 }
 
-function formatImpact(impact: Impact): readonly string[] {
-  const lines = impact.effects.flatMap(formatEffect)
+/** The text that `plan`, `diff` and `apply` share. Empty if there is nothing to report. */
+export function formatForecast({ breaks, effects, notes, resolves }: Impact): readonly string[] {
+  const remarks = [
+    ...effects.flatMap(formatEffect),
+    ...notes.flatMap(({ title, detail }) => [
+      `note: ${title}`,
+      ...(detail === '' ? [] : indentLines(detail)),
+    ]),
+    ...resolves.map(({ title }) => `Resolves: ${title}`),
+  ]
+  return [...breaks.flatMap(formatBreak), ...(remarks.length > 0 ? ['', ...remarks] : [])].slice(1)
+}
+
+function formatBreak(item: Break): readonly string[] {
+  const { when, title, origin } = item
+  return [
+    ...formatClusterProblem({ ...item, title: `${breakLabels[when]}: ${title}` }),
+    ...(origin === null
+      ? []
+      : indentLines(`Change: ${formatResultObject(origin.object)}: ${origin.summary}`)),
+  ]
+}
+
+function formatGaps(impact: Impact): readonly string[] {
+  const lines: string[] = []
   const [gap, ...otherGaps] = impact.gaps
   if (gap !== undefined) {
     const suffix = otherGaps.length > 0 ? ` (and ${pluralize(otherGaps.length, 'more reason')})` : ''
@@ -45,7 +79,7 @@ function formatImpact(impact: Impact): readonly string[] {
   }
   if (!isSettled(impact))
     lines.push(`note: The impact check timed out after ${timeoutMs / 1000} s. Effects may be missing.`)
-  return lines.map(oneLine)
+  return lines
 }
 
 function formatEffect(effect: ImpactEffect): readonly string[] {

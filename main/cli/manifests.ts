@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import { type FilesPlan, formatFileError } from '#main/features/writes/text/filePlan.ts'
+import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import { podOutcomeMessages } from '#shared/admission/trace/headline.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { UsageError } from './exit.ts'
@@ -35,37 +36,47 @@ export async function withPlan<T>(
   options: ManifestOptions,
   run: (steps: FilesPlan['steps'], plan: Plan, source: OpenedSource) => Promise<T>,
 ): Promise<T> {
-  const { namespace, fieldManager: manager, forceConflicts: force } = options
   const files = await readInputFiles(options)
   return withSource(options, async source => {
-    const filesPlan = await source.engine.writes.planFiles(
-      files,
-      {
-        context: source.entry.id,
-        namespace: defaultNamespace(source, namespace),
-        method: {
-          type: 'apply',
-          manager: manager ?? 'gatehouse',
-          isManagerExplicit: manager !== undefined,
-          force,
-        },
-        fieldValidation: 'Strict',
-      },
-      source.signal,
-    )
-    const { plan, steps } = filesPlan
-    const errors = [...filesPlan.errors]
-    for (const step of steps) {
-      const message = getNamespaceMismatchError(step.ref?.namespace ?? '', namespace)
-      if (message !== undefined) errors.push({ ...step, message })
-    }
-    const overflowNote = errors.length > maxErrors ? [`and ${errors.length - maxErrors} more`] : []
-    if (errors.length > 0)
-      throw new UsageError([...errors.slice(0, maxErrors).map(formatFileError), ...overflowNote].join('\n'))
-    if (plan === null) throw new UsageError(noObjectsMessage)
+    const { plan, steps } = await planManifests(source, files, options)
     for (const step of steps) printProblems(step)
     return run(steps, plan, source)
   })
+}
+
+/** @throws UsageError for invalid input */
+export async function planManifests(
+  source: OpenedSource,
+  files: readonly ManifestFile[],
+  options: ManifestOptions,
+): Promise<{ readonly plan: Plan; readonly steps: FilesPlan['steps'] }> {
+  const { namespace, fieldManager: manager, forceConflicts: force } = options
+  const filesPlan = await source.engine.writes.planFiles(
+    files,
+    {
+      context: source.entry.id,
+      namespace: defaultNamespace(source, namespace),
+      method: {
+        type: 'apply',
+        manager: manager ?? 'gatehouse',
+        isManagerExplicit: manager !== undefined,
+        force,
+      },
+      fieldValidation: 'Strict',
+    },
+    source.signal,
+  )
+  const { plan, steps } = filesPlan
+  const errors = [...filesPlan.errors]
+  for (const step of steps) {
+    const message = getNamespaceMismatchError(step.ref?.namespace ?? '', namespace)
+    if (message !== undefined) errors.push({ ...step, message })
+  }
+  const overflowNote = errors.length > maxErrors ? [`and ${errors.length - maxErrors} more`] : []
+  if (errors.length > 0)
+    throw new UsageError([...errors.slice(0, maxErrors).map(formatFileError), ...overflowNote].join('\n'))
+  if (plan === null) throw new UsageError(noObjectsMessage)
+  return { plan, steps }
 }
 
 function printProblems(step: FilesPlan['steps'][number]): void {

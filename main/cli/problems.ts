@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import { findMissingNamespaces } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { affectsNamespace, type ClusterProblem, type ClusterProblems } from '#shared/ipc/index.ts'
+import { affectsNamespace, type Break, type ClusterProblem, type ClusterProblems } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
@@ -75,6 +75,16 @@ export function problemToJson(api: OpenedSource['api'], problem: ClusterProblem)
       text,
       at: toTimestamp(observedAt),
     })),
+  }
+}
+
+export function breakToJson(api: OpenedSource['api'], item: Break): object {
+  const { when, origin, steps } = item
+  return {
+    when,
+    ...problemToJson(api, item),
+    origin: origin && { ...origin, object: objectReference(api, origin.object) },
+    steps: steps.map(({ object, status }) => ({ object: objectReference(api, object), status })),
   }
 }
 

@@ -15,6 +15,7 @@ import { addGetCommand } from './get.ts'
 import { addHealth } from './health.ts'
 import { addMcpCommand } from './mcp/command.ts'
 import { addNetwork } from './network.ts'
+import { addPlan } from './plan/command.ts'
 import { addProblems } from './problems.ts'
 import { addReport } from './report.ts'
 import { addSearch } from './search.ts'
@@ -53,6 +54,7 @@ export function createProgram(): Command {
   addWhyCommand(program)
   addWhoCan(program)
   addNetwork(program)
+  addPlan(program)
   addDiff(program)
   addApply(program)
   addTraceCommand(program)

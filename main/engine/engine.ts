@@ -12,6 +12,7 @@ import {
   createRolloutHandlers,
   createTraceService,
   findAdmissionChanges,
+  predictWrites,
   previewPods,
   readAdmissionRules,
   readLoaded,
@@ -277,6 +278,7 @@ function createWriteServices(
     readManifests: deps.readManifests,
     getAdmissionChanges: (api, request, signal) => findAdmissionChanges(traces, api, request, signal),
     previewPods: (api, objects, signal) => previewPods(traces, api, objects, signal),
+    predictWrites: (api, submitted, signal) => predictWrites(traces, api, submitted, signal),
     predictDeletion: (context, refs, signal) => {
       const operation = {
         type: 'delete',

@@ -33,6 +33,8 @@ export interface ImpactEffect {
    * Other effects are notes.
    */
   readonly section?: 'weakens' | 'resolves' | 'evidence'
+  /** A planned object that causes the effect. */
+  readonly origin?: ImpactObject | undefined
   /** A full report, which takes the role of `causes`. It adds nothing to the verdict. */
   readonly detail?: CrdReport
 }

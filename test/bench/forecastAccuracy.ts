@@ -1,10 +1,11 @@
-/** Measures a forecaster on generated changes. test/support/forecast/README.md lists the options. */
+/** Measures `gatehouse plan` on generated changes. test/support/forecast/README.md lists the options. */
 import assert from 'node:assert/strict'
-import { pathToFileURL } from 'node:url'
 import { parseArgs } from 'node:util'
-import { describeChange, describeHarm } from '../support/forecast/case.ts'
-import { type Forecaster, replayCases, runCases } from '../support/forecast/runner.ts'
+import { type Case, describeChange, describeHarm } from '../support/forecast/case.ts'
+import { forecastWithPlan } from '../support/forecast/forecaster.ts'
+import { replayCases, runCases } from '../support/forecast/runner.ts'
 import { classify, type Result, score, summarize } from '../support/forecast/score.ts'
+import { stopIdleHosts } from '../support/reusedProcess.ts'
 
 const { values } = parseArgs({
   options: {
@@ -13,7 +14,8 @@ const { values } = parseArgs({
     harmful: { type: 'string', default: '100' },
     harmless: { type: 'string', default: '200' },
     batch: { type: 'string', default: '30' },
-    forecaster: { type: 'string' },
+    only: { type: 'string' },
+    verbose: { type: 'boolean' },
     record: { type: 'string' },
     replay: { type: 'string' },
   },
@@ -30,13 +32,32 @@ function print(result: Result): void {
   process.stdout.write(
     `${result.id} [${score(result) ?? classify(result)}] ${describeChange(result.change)}${harms ? ` → ${harms}` : ''}\n`,
   )
+  if (values.verbose || ['harm missed', 'false alarm'].includes(score(result) ?? ''))
+    for (const line of compareWithHarm(result)) process.stdout.write(`    ${line.trim()}\n`)
 }
 
-const forecaster: Forecaster | undefined =
-  values.forecaster && (await import(pathToFileURL(values.forecaster).href)).forecast
-assert(forecaster || !values.forecaster, `${values.forecaster} must export a function named forecast.`)
+function compareWithHarm({ harms, forecast }: Result): readonly string[] {
+  const { breaks = [], rejections = [], incomplete = [] } = forecast ?? {}
+  return [
+    ...(harms ?? []).map(harm => `harm: ${describeHarm(harm)}: ${harm.evidence}`),
+    ...breaks.map(({ when, title, detail, cause, chain, affects }) => {
+      const names = new Set([cause, ...chain, ...affects].map(({ kind, name }) => `${kind}/${name}`))
+      return `break: ${when} ${title} (${[...names].join(', ')}): ${detail}`
+    }),
+    ...rejections.map(rejection => `rejection: ${JSON.stringify(rejection)}`),
+    ...incomplete.map(gap => `incomplete: ${gap}`),
+  ]
+}
+
+function isChosen(recorded: Case): boolean {
+  return new RegExp(values.only ?? '').test(
+    `${recorded.id} ${classify(recorded)} ${describeChange(recorded.change)}`,
+  )
+}
+
+assert(values.replay || !values.only, '--only requires --replay.')
 const results = values.replay
-  ? await replayCases(values.replay, forecaster)
+  ? await replayCases(values.replay, { forecaster: forecastWithPlan, filter: isChosen, onResult: print })
   : await runCases({
       seed: integer('seed'),
       start: integer('start'),
@@ -44,8 +65,8 @@ const results = values.replay
       minHarmful: integer('harmful'),
       minHarmless: integer('harmless'),
       recordFolder: values.record,
-      forecaster,
+      forecaster: forecastWithPlan,
       onResult: print,
     })
-if (values.replay) results.forEach(print)
+stopIdleHosts()
 process.stdout.write(`${JSON.stringify(summarize(results), null, 2)}\n`)

@@ -18,6 +18,11 @@ export function acquireHost(home: string): ChildProcess {
   return host?.connected ? host : startHost(home)
 }
 
+/** Lets a script exit, which idle processes would prevent. */
+export function stopIdleHosts(): void {
+  for (const host of idleHosts.splice(0)) host.kill()
+}
+
 function startHost(home: string): ChildProcess {
   return fork(join(import.meta.dirname, 'cliHost.ts'), {
     env: isolatedEnv(home),

@@ -39,6 +39,16 @@ export const tools: Readonly<Record<string, Tool>> = {
       assumeWebhooks: z.enum(['allow', 'deny', 'unknown']).optional().describe('Default: unknown'),
     },
   },
+  plan: {
+    description:
+      'Predict what applying a manifest, deleting objects or draining nodes would break. Changes nothing.',
+    parameters: {
+      manifest: manifest.optional(),
+      delete: z.array(word('KIND/NAME, such as service/web')).max(100).optional(),
+      drain: z.array(word('The name of a node')).max(100).optional(),
+      namespace: namespace.describe('The namespace of deleted objects, and of objects that have none'),
+    },
+  },
   audit: {
     description: 'Evaluate the draft policies in a manifest, or the installed ones, on existing objects.',
     parameters: {

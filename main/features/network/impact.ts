@@ -2,6 +2,7 @@ import { mapStream, type ViewDependencies } from '#main/cluster/live/index.ts'
 import {
   describeUnpreviewed,
   type ImpactPredictor,
+  noImpact,
   type PredictionInput,
 } from '#main/features/writes/predictor.ts'
 import type { Impact, ImpactObject, StreamSource } from '#shared/ipc/index.ts'
@@ -51,6 +52,7 @@ function openImpact(
     // Most label changes have nothing to do with the network.
     const isUnrelated = policyChanges.length + effects.length + allGaps.length === 0
     return {
+      ...noImpact,
       state: state.result === null ? 'running' : isUnrelated ? 'none' : 'done',
       checked: isUnrelated ? 0 : workloadCount,
       total: isUnrelated ? 0 : workloadCount,

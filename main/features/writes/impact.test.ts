@@ -3,6 +3,7 @@ import type { SnapshotChecks } from '#main/cluster/live/index.ts'
 import type { Impact } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createImpactHandlers } from './impact.ts'
+import { noImpact } from './predictor.ts'
 
 const liveCluster: SnapshotChecks = { isSnapshot: () => false, sourcesFor: (_context, sources) => sources }
 
@@ -10,7 +11,15 @@ test('closes the open streams if opening another stream throws', () => {
   const close = vi.fn()
   const handlers = createImpactHandlers(
     liveCluster,
-    { getChanges: () => ({ context: 'a' as ContextId, changes: [], unpreviewed: [] }) },
+    {
+      getChanges: () => ({
+        context: 'a' as ContextId,
+        changes: [],
+        unpreviewed: [],
+        rejections: [],
+        caveats: [],
+      }),
+    },
     [
       () => ({ nextValue: () => undefined, update: () => undefined, close }),
       () => null,
@@ -32,9 +41,17 @@ test.each<[Impact['state'][], Impact['state']]>([
 ])('combines the states %j into %s', (states, expected) => {
   const handlers = createImpactHandlers(
     liveCluster,
-    { getChanges: () => ({ context: 'a' as ContextId, changes: [], unpreviewed: [] }) },
+    {
+      getChanges: () => ({
+        context: 'a' as ContextId,
+        changes: [],
+        unpreviewed: [],
+        rejections: [],
+        caveats: [],
+      }),
+    },
     states.map(state => () => ({
-      nextValue: () => ({ state, checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }),
+      nextValue: () => ({ ...noImpact, state }),
       update: () => undefined,
       close: () => undefined,
     })),

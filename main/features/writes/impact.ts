@@ -1,7 +1,13 @@
 import { combineStreams, type SnapshotChecks } from '#main/cluster/live/index.ts'
 import type { HandlersOf, Impact, ImpactEffect, StreamSource } from '#shared/ipc/index.ts'
-import { createPredictionInput, type ImpactPredictor, type PredictionInput } from './predictor.ts'
-import type { Writes } from './types.ts'
+import {
+  createPredictionInput,
+  describeUnpreviewed,
+  type ImpactPredictor,
+  noImpact,
+  type PredictionInput,
+} from './predictor.ts'
+import type { Caveat, PlannedChanges, Writes } from './types.ts'
 
 const severityOrder: readonly ImpactEffect['severity'][] = ['danger', 'warning', 'unknown', 'info']
 
@@ -13,9 +19,24 @@ export function createImpactHandlers(
 ): HandlersOf<'impact'> {
   return {
     'impact.ofPlan': ({ plan, steps }, notify) => {
-      const input = createPredictionInput(snapshotChecks, getChanges(plan, steps))
-      return combineStreams(openAll(predictors, input, notify), combineImpacts)
+      const planned = getChanges(plan, steps)
+      const streams = openAll(predictors, createPredictionInput(snapshotChecks, planned), notify)
+      return combineStreams(streams, impacts => combineImpacts([...impacts, describeCaveats(planned)]))
     },
+  }
+}
+
+/** What is unknown about the planned objects themselves. */
+function describeCaveats({ caveats, unpreviewed }: PlannedChanges): Impact {
+  const select = (type: Caveat['type']): readonly string[] =>
+    caveats.filter(caveat => caveat.type === type).map(({ text }) => text)
+  const gaps = [...unpreviewed.map(describeUnpreviewed), ...select('gaps')]
+  return {
+    ...noImpact,
+    state: gaps.length > 0 ? 'done' : 'none',
+    gaps,
+    notPredicted: select('notPredicted'),
+    assumptions: select('assumptions'),
   }
 }
 
@@ -55,7 +76,7 @@ function combineImpacts(impacts: readonly (Impact | undefined)[]): Impact {
       .flatMap(({ effects }) => effects)
       .sort((a, b) => severityOrder.indexOf(a.severity) - severityOrder.indexOf(b.severity)),
     gaps: [...new Set(available.flatMap(({ gaps }) => gaps))],
-    assumptions: available.flatMap(({ assumptions }) => assumptions),
+    assumptions: [...new Set(available.flatMap(({ assumptions }) => assumptions))],
   }
 }
 

@@ -36,7 +36,7 @@ export const noImpact: Impact = {
 
 export function createPredictionInput(
   { isSnapshot, sourcesFor }: SnapshotChecks,
-  { context, changes, unpreviewed }: PlannedChanges,
+  { context, changes, unpreviewed }: Pick<PlannedChanges, 'context' | 'changes' | 'unpreviewed'>,
 ): PredictionInput {
   const overlay = new Overlay(changes)
   return {

@@ -6,7 +6,7 @@ import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Consequence, ContextEntry, HandlersOf, Plan, PodPreview, StepPhase } from '#shared/ipc/index.ts'
-import type { ContextId, KubeObject, ObjectRef, Resource, Target } from '#shared/kube/index.ts'
+import type { ContextId, KubeObject, ManifestRef, ObjectRef, Resource, Target } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { FilesPlan, PlanFilesOptions } from './text/filePlan.ts'
 import type { ManifestFile } from './text/folders.ts'
@@ -109,7 +109,43 @@ export interface PlannedChanges {
   readonly context: ContextId
   readonly changes: readonly ObjectChange[]
   readonly unpreviewed: readonly UnpreviewedStep[]
+  /** Rejected steps make no changes. */
+  readonly rejections: readonly RejectedStep[]
+  readonly caveats: readonly Caveat[]
 }
+
+/** A limit of a local prediction. `type` is the list of `Impact` that shows it. */
+export interface Caveat {
+  readonly type: 'gaps' | 'notPredicted' | 'assumptions'
+  readonly text: string
+}
+
+export interface Rejection {
+  /** Secret values are masked. */
+  readonly message: string
+  readonly reason?: string | undefined
+  /** The invalid field, such as `spec.ports[0].name`. */
+  readonly field?: string | undefined
+}
+
+export interface RejectedStep extends Rejection {
+  readonly object: ManifestRef
+}
+
+/** A write as admission receives it. `after` is null for a deletion. */
+export interface SubmittedWrite extends ObjectChange {
+  readonly ref: ObjectRef
+  readonly title: string
+  /** Whether `after` is already the stored object, which later writes only need to see. */
+  readonly isAdmitted: boolean
+  /** The request body, if its unknown fields are errors. */
+  readonly strictBody?: unknown
+}
+
+/** The predicted response to a write that has no dry run. */
+export type WritePrediction =
+  | { readonly type: 'accepted'; readonly change: ObjectChange; readonly caveats: readonly Caveat[] }
+  | ({ readonly type: 'rejected' } & Rejection)
 
 /** A step whose result is not known, such as a deletion by selector. */
 export interface UnpreviewedStep {
@@ -154,6 +190,8 @@ export interface Writes {
   planFiles(files: readonly ManifestFile[], params: PlanFilesOptions, signal: AbortSignal): Promise<FilesPlan>
   /** The objects that the given steps of a plan would write, unmasked. @throws AppError `gone` */
   getChanges(plan: string, steps: readonly number[]): PlannedChanges
+  /** Joins plans in order for one forecast. The result cannot be sent. */
+  combine(context: ContextId, plans: AsyncIterable<Plan>, signal: AbortSignal): Promise<Plan>
   readonly handlers: HandlersOf<'writes'>
   /** The drafts folder and the current history file. */
   readonly paths: { readonly drafts: string; readonly history: string }
@@ -231,6 +269,12 @@ export interface WritesDependencies {
     objects: readonly Pick<Target, 'ref' | 'object'>[],
     signal: AbortSignal,
   ) => Promise<readonly (PodPreview | null)[]>
+  /** Traces the writes in order, and returns one prediction for each. */
+  readonly predictWrites: (
+    api: ApiClient,
+    writes: readonly SubmittedWrite[],
+    signal: AbortSignal,
+  ) => Promise<readonly WritePrediction[]>
   /**
    * Predicts the consequences of deleting objects of one kind.
    * @throws AppError

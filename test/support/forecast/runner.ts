@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { seededRandom } from '../random.ts'
-import type { Change } from './case.ts'
+import type { Case } from './case.ts'
 import { belongsTo, createCopy } from './copy.ts'
 import { drawChange } from './generator.ts'
 import { startTenants } from './install.ts'
@@ -20,7 +20,7 @@ import {
 import { type Forecast, type Result, summarize } from './score.ts'
 
 /** @param flags The flags of `gatehouse plan` for the cluster or snapshot, and for the change. */
-export type Forecaster = (flags: readonly string[], change: Change) => Promise<Forecast>
+export type Forecaster = (flags: readonly string[]) => Promise<Forecast>
 
 export interface BatchOptions {
   readonly seed: number
@@ -73,10 +73,11 @@ export async function runBatch({
             folder,
             objects.filter(item => copies.every(copy => copy.id === tenant.id || !belongsTo(copy, item))),
           )
-        const forecast = await forecaster?.(
-          ['--kubeconfig', kubeconfig, ...changeFlags(folder, drawn.change)],
-          drawn.change,
-        )
+        const forecast = await forecaster?.([
+          '--kubeconfig',
+          kubeconfig,
+          ...changeFlags(folder, drawn.change),
+        ])
         return { tenant, folder, forecast, id, ...drawn }
       },
     )
@@ -109,8 +110,15 @@ export async function runCases(options: RunOptions): Promise<readonly Result[]> 
   }
 }
 
-export async function replayCases(root: string, forecaster?: Forecaster): Promise<readonly Result[]> {
-  return mapConcurrent(await readCases(root), forecastConcurrency, async recorded => {
+export interface ReplayOptions extends Pick<RunOptions, 'forecaster' | 'onResult'> {
+  readonly filter?: (recorded: Case) => boolean
+}
+
+export async function replayCases(
+  root: string,
+  { forecaster, onResult, filter = () => true }: ReplayOptions = {},
+): Promise<readonly Result[]> {
+  return mapConcurrent((await readCases(root)).filter(filter), forecastConcurrency, async recorded => {
     const folder = join(root, recorded.id)
     const flags = [
       '--snapshot',
@@ -118,6 +126,8 @@ export async function replayCases(root: string, forecaster?: Forecaster): Promis
       '--assume-complete',
       ...changeFlags(folder, recorded.change),
     ]
-    return { ...recorded, forecast: await forecaster?.(flags, recorded.change) }
+    const result = { ...recorded, forecast: await forecaster?.(flags) }
+    onResult?.(result)
+    return result
   })
 }

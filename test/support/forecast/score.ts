@@ -6,6 +6,8 @@ import { findExclusion } from './exclusions.ts'
 export interface Forecast {
   readonly breaks: readonly {
     readonly when: 'now' | 'later'
+    readonly title?: string
+    readonly detail?: string
     readonly cause: Reference
     readonly chain: readonly Reference[]
     readonly affects: readonly Reference[]

@@ -68,6 +68,11 @@ export class TraceBatch {
     return { ...result, trace: maskTrace(trace, session.loadedSecrets()) }
   }
 
+  /** The object that the latest request would store, without masking. */
+  get storedObject(): KubeObject | undefined {
+    return this.#latest?.trace.objects.at(-1) as unknown as KubeObject | undefined
+  }
+
   /** Commits the latest request, so that later requests see its object and quota usage. */
   commit(): void {
     if (this.#latest === null || !storesObject(this.#latest.request)) return

@@ -1,3 +1,4 @@
+import { effectivePropagation } from '#main/features/writes/plan/propagation.ts'
 import type { Consequence, DeletionPreview } from '#shared/ipc/index.ts'
 import { finalizersOf, mainOwner } from '#shared/kinds/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
@@ -8,7 +9,7 @@ import type { OperationContext, Target } from '../targets.ts'
 import { type Dependent, type Dependents, findDependents } from './dependents.ts'
 import { getDeletionEffects, getDependentEffects } from './effects.ts'
 import { FinalizerInspector, type FinalizerStatus } from './finalizers.ts'
-import { type DeletionOptions, effectivePropagation } from './options.ts'
+import type { DeletionOptions } from './options.ts'
 
 /** Previews a deletion's dependents, blocking finalizers and side effects. */
 export async function previewDeletion(

@@ -8,6 +8,7 @@ import { type ContextId, type KubeObject, matchesContextName, numberAt } from '#
 import type { PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
+import { withPredictions } from './predictions.ts'
 import { getReadOnlyWarnings } from './readOnlyWarnings.ts'
 import { parseRequestBody, parseRequestPath } from './request.ts'
 import { createReplicasPathLookup } from './scale.ts'
@@ -91,6 +92,31 @@ export class Plans {
     return plan
   }
 
+  /** Takes each plan as it arrives, so that there can be more of them than the cache holds. */
+  async combine(context: ContextId, plans: AsyncIterable<Plan>, signal: AbortSignal): Promise<Plan> {
+    const parts: StoredPlan[] = []
+    for await (const { id } of plans) parts.push(this.take(id))
+    const api = this.#deps.contexts.get(context)
+    const joined = parts
+      .flatMap(part => part.steps)
+      .map((planned, index) => ({ ...planned, step: { ...planned.step, index, dependsOn: [] } }))
+    const predictionContext = { api, deps: this.#deps, getSchema: createSchemaLookup(api), signal }
+    const steps = parts.length > 1 ? await withPredictions(joined, predictionContext) : joined
+    const title = parts.map(part => part.plan.title).join(', ')
+    const plan: Plan = {
+      id: randomUUID(),
+      title,
+      context,
+      steps: limitPreviewSize(steps),
+      consequences: parts.flatMap(part => part.plan.consequences),
+      confirmation: null,
+      isReadOnly: true,
+      canSend: false,
+    }
+    this.#store({ plan, steps, input: { title, requests: [] }, draftId: null })
+    return plan
+  }
+
   /**
    * Removes and returns a plan, so that it can run only once.
    * @throws AppError `gone`
@@ -132,7 +158,10 @@ export class Plans {
       planStep(request, index, stepContext),
     )
     const steps = await raceWithAbort(pending, signal)
-    return steps.map(step => deferDependentError(step, steps))
+    return withPredictions(
+      steps.map(step => deferDependentError(step, steps)),
+      stepContext,
+    )
   }
 
   #applyConfirmationSettings(context: ContextId, confirmation: Plan['confirmation']): Plan['confirmation'] {

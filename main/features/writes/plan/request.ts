@@ -1,3 +1,4 @@
+import type { KubeObject } from '#shared/kube/index.ts'
 import { isMapping, type ObjectRef, type Resource, tryParseJsonExact } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 
@@ -48,4 +49,25 @@ export function parseRequestBody({
 }: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
   const value = typeof body === 'string' ? tryParseJsonExact(body) : null
   return isMapping(value) ? value : null
+}
+
+/** Like the API server, takes the namespace from the path, and drops it from a cluster-scoped object. */
+export function parseManifestBody(request: PlannedRequest): KubeObject | null {
+  const target = parseRequestPath(request)
+  const body = parseRequestBody(request)
+  if (target?.subresource !== '' || !isManifest(body)) return null
+  const { namespace: _namespace, ...metadata } = body.metadata
+  return {
+    ...body,
+    metadata: target.namespace === '' ? metadata : { ...metadata, namespace: target.namespace },
+  }
+}
+
+export function isManifest(value: unknown): value is KubeObject {
+  return (
+    isMapping(value) &&
+    typeof value.kind === 'string' &&
+    typeof value.apiVersion === 'string' &&
+    isMapping(value.metadata)
+  )
 }

@@ -13,7 +13,7 @@ import {
 import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { FieldConflict, PlanStep } from '#shared/ipc/index.ts'
 import { formatPath, isMapping, type Json, type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
-import type { AdmissionChange, PlannedRequest, WritesDependencies } from '../types.ts'
+import type { AdmissionChange, PlannedRequest, WritePrediction, WritesDependencies } from '../types.ts'
 import { getMergeSchema } from '../work/jobs.ts'
 import { isLargeValue, type ManifestWorker } from '../work/manifestWorker.ts'
 import { isEquivalent } from './changes.ts'
@@ -50,6 +50,8 @@ export interface PlannedStep {
   readonly scaleTarget: KubeObject | null
   /** The field of `scaleTarget` that the request writes, if it is known. */
   readonly replicasPath: readonly string[] | null
+  /** Takes the role of `result` and `step.problem` in a forecast. */
+  readonly prediction?: WritePrediction
 }
 
 export interface StepContext {
@@ -183,7 +185,7 @@ function dependsOnLive({ buildDryRun, refreshBody }: PlannedRequest): boolean {
 }
 
 /** Builds the request to dry-run against the current live object. */
-function toPreviewRequest(request: PlannedRequest, live: KubeObject | null): PlannedRequest {
+export function toPreviewRequest(request: PlannedRequest, live: KubeObject | null): PlannedRequest {
   if (live === null) return request
   const body = request.refreshBody?.(live)
   return { ...request, ...(body === undefined ? {} : { body }), ...request.buildDryRun?.(live) }
@@ -385,14 +387,17 @@ function methodOf({ method }: PlannedRequest): PlanStep['method'] {
   return method === 'HEAD' || method === 'OPTIONS' ? 'GET' : method
 }
 
+export function getErrorField(problem: AppErrorBody | undefined): string | undefined {
+  return /^[\w.[\]"=/-]+(?=:)/.exec(problem?.causes?.[0] ?? '')?.[0]
+}
+
 /** The position of the error's field, or of the document. Undefined for API errors without a field. */
 async function locateError(
   { position, locateField, knownError }: PlannedRequest,
   problem: AppErrorBody | undefined,
 ): Promise<PlanStep['position']> {
-  const [cause = ''] = problem?.causes ?? []
-  const [field = ''] = /^[\w.[\]"=/-]+(?=:)/.exec(cause) ?? []
-  if (field !== '') return (await locateField?.(field)) ?? position
+  const field = getErrorField(problem)
+  if (field !== undefined) return (await locateField?.(field)) ?? position
   return problem === knownError ? position : undefined
 }
 

@@ -303,13 +303,28 @@ function orderRequests(
 }
 
 function buildFailedRequest(
-  { kind, metadata }: KubeObject,
+  { apiVersion, kind, metadata }: KubeObject,
   verb: string,
   knownError: AppErrorBody,
 ): PlannedRequest {
   const objectLabel = `${kind} ${metadata.name ?? ''}`.trim()
   const title = `${verb} ${objectLabel}`
-  return { ref: null, kind, objectLabel, title, method: 'PATCH', path: '/', dryRun: 'none', knownError }
+  const requestedObject = {
+    apiVersion,
+    kind,
+    metadata: { namespace: metadata.namespace, name: metadata.name },
+  }
+  return {
+    ref: null,
+    kind,
+    objectLabel,
+    title,
+    requestedObject,
+    method: 'PATCH',
+    path: '/',
+    dryRun: 'none',
+    knownError,
+  }
 }
 
 function buildPatchRequest(

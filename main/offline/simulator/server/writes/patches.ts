@@ -1,6 +1,7 @@
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
+import { applyMergePatch } from '#shared/apiserver/patch/mergePatch.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { isMapping, type Json, type JsonObject, objectOf } from '#shared/kube/index.ts'
+import { isMapping, type JsonObject } from '#shared/kube/index.ts'
 import { readValues } from '#shared/manifest/objects.ts'
 import { parseJson, unsupportedMediaType } from '../body.ts'
 import { badRequest, StatusError } from '../status.ts'
@@ -73,14 +74,3 @@ const patchFailedError = (): StatusError =>
   new StatusError(422, 'Invalid', 'the server rejected our request due to an error in our request', {
     details: {},
   })
-
-/** Applies a JSON merge patch (RFC 7386). */
-export function applyMergePatch(object: JsonObject, patch: JsonObject): JsonObject {
-  const result: Record<string, Json> = Object.assign(Object.create(null), object)
-  for (const [name, value] of Object.entries(patch)) {
-    if (value === null) delete result[name]
-    else if (isMapping(value)) result[name] = applyMergePatch(objectOf(result[name]), objectOf(value))
-    else result[name] = value
-  }
-  return result
-}

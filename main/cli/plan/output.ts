@@ -1,0 +1,163 @@
+/** The text, JSON and CI formats of `gatehouse plan`. */
+import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { Break, Consequence, ImpactEffect, ImpactObject } from '#shared/ipc/index.ts'
+import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
+import {
+  type CheckReport,
+  type CheckResult,
+  formatResultObject,
+  type ResultObject,
+} from '#shared/printing/results.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { asIndirect, type Locate } from '../ci/positions.ts'
+import { breakLabels, formatForecast } from '../impact.ts'
+import { objectReference } from '../objectReference.ts'
+import { breakToJson, problemToJson } from '../problems.ts'
+import { indentLines, oneLine } from '../terminal.ts'
+import type { PlanResult } from './forecast.ts'
+
+interface Remark {
+  readonly object: ResultObject
+  readonly code: string
+  readonly reason: string
+}
+
+function toReference({ kind, ref }: ImpactObject): ResultObject {
+  return { apiVersion: apiVersionOf(ref.resource), kind, namespace: ref.namespace, name: ref.name }
+}
+
+/** One remark for each cause. A cause that names no object is attributed to the first planned one. */
+function listEffects({ plan, impact }: PlanResult, section: ImpactEffect['section']): readonly Remark[] {
+  const [firstPlanned] = plan.steps.flatMap(({ kind, ref, isUnchanged }) =>
+    ref && !isUnchanged ? { kind, ref } : [],
+  )
+  return impact.effects
+    .filter(effect => effect.section === section)
+    .flatMap(({ id, headline, causes, origin }) =>
+      (causes.length > 0 ? causes : [null]).flatMap(cause => {
+        const object = origin ?? cause?.examples[0] ?? firstPlanned
+        const reason = cause === null ? headline : `${headline}. ${cause.source}: ${cause.message}`
+        return object === undefined ? [] : { object: toReference(object), code: id, reason }
+      }),
+    )
+}
+
+function listNotes(api: ApiClient, result: PlanResult): readonly Remark[] {
+  return [
+    ...result.impact.notes.map(({ object, code, title, detail }) => ({
+      object: objectReference(api, object),
+      code,
+      reason: joinSentences(title, detail),
+    })),
+    ...listEffects(result, undefined),
+    ...listEffects(result, 'resolves'),
+  ]
+}
+
+const joinSentences = (title: string, detail: string): string =>
+  detail === '' ? title : `${title}. ${detail}`
+
+/** The direct effects that cannot be undone, such as lost data. */
+const listDangers = ({ plan }: PlanResult): readonly Consequence[] =>
+  plan.consequences.filter(({ severity }) => severity === 'danger')
+
+function summarize({ impact: { breaks }, rejections, changeCount, incomplete }: PlanResult): string {
+  const verdict =
+    breaks.length > 0
+      ? pluralize(breaks.length, 'new problem')
+      : incomplete.length + rejections.length > 0
+        ? 'no new problems found'
+        : 'nothing breaks'
+  return `Plan: ${pluralize(changeCount, 'change')}, ${rejections.length > 0 ? `${rejections.length} rejected, ` : ''}${verdict}`
+}
+
+export function formatPlanResult(result: PlanResult): string {
+  const { impact, rejections, incomplete } = result
+  const sections = [
+    [`${summarize(result)}${incomplete.length > 0 ? ' (incomplete)' : ''}`],
+    ...rejections.map(({ object, message }) => [
+      `Rejected: ${formatResultObject(object)}`,
+      ...indentLines(message),
+    ]),
+    formatForecast(impact),
+    listDangers(result).map(({ text }) => `danger: ${text}`),
+    impact.notPredicted.length > 0 ? [`Not predicted: ${impact.notPredicted.join(', ')}`] : [],
+  ]
+  return sections.flatMap(lines => lines.map(oneLine).join('\n') || []).join('\n\n')
+}
+
+export function planResultToJson(api: ApiClient, result: PlanResult): object {
+  const { impact, rejections, incomplete } = result
+  return {
+    version: 1,
+    summary: summarize(result),
+    breaks: impact.breaks.map(item => breakToJson(api, item)),
+    resolves: impact.resolves.map(problem => problemToJson(api, problem)),
+    rejections: rejections.map(({ object, message, field }) => ({ object, reason: message, field })),
+    weakens: listEffects(result, 'weakens'),
+    notes: listNotes(api, result),
+    consequences: listDangers(result).map(({ text, refs }) => ({
+      objects: refs.map(toReference),
+      reason: text,
+    })),
+    notPredicted: impact.notPredicted,
+    assumptions: impact.assumptions,
+    incomplete,
+  }
+}
+
+export function toPlanReport(api: ApiClient, result: PlanResult, locate: Locate): CheckReport {
+  const { plan, impact, rejections, incomplete } = result
+  // Code scanning needs a file for every result, also for an object that is not in the input.
+  const firstApplied = plan.steps
+    .values()
+    .map(({ kind, ref }) => ref && locate(toReference({ kind, ref })))
+    .find(Boolean)
+  const toResult =
+    (level: CheckResult['level'], label: string) =>
+    ({ object, code, reason }: Remark): CheckResult => ({
+      rule: code,
+      level,
+      label,
+      message: reason,
+      object,
+      position: locate(object) ?? asIndirect(firstApplied ?? undefined),
+    })
+  const results = [
+    ...rejections
+      .map(({ object, field, message }) => ({
+        object: { ...object, field },
+        code: 'rejected',
+        reason: message,
+      }))
+      .map(toResult('error', 'Rejected')),
+    ...impact.breaks.map(item => toResult('error', breakLabels[item.when])(describeBreak(api, item))),
+    ...listEffects(result, 'weakens').map(toResult('warning', 'Weakens')),
+    ...listNotes(api, result).map(toResult('note', 'Note')),
+    ...impact.resolves
+      .map(({ responsibleObject, title }) => ({
+        object: objectReference(api, responsibleObject),
+        code: 'resolved',
+        reason: title,
+      }))
+      .map(toResult('note', 'Resolves')),
+  ]
+  const notPredicted =
+    impact.notPredicted.length > 0 ? [`Not predicted: ${impact.notPredicted.join(', ')}.`] : []
+  return {
+    summary: summarize(result),
+    results,
+    gaps: incomplete,
+    skipped: [],
+    assumptions: [...notPredicted, ...impact.assumptions],
+  }
+}
+
+function describeBreak(api: ApiClient, { origin, responsibleObject, code, title, detail }: Break): Remark {
+  const field = formatPath(origin?.path ?? []) || undefined
+  return {
+    object: { ...objectReference(api, origin?.object ?? responsibleObject), field },
+    code,
+    reason: joinSentences(title, detail),
+  }
+}
