@@ -118,6 +118,7 @@ test('labels two rows at once and deletes one with its dependents, by keyboard',
   await page.keyboard.down('Control')
   await page.keyboard.down('Enter')
   await expect(page.getByRole('dialog')).toContainText('2 of 2 requests selected')
+  await expect(sendButton(page)).toBeEnabled()
   // Key repeat must not submit the review.
   await page.keyboard.down('Enter')
   await page.keyboard.up('Enter')
