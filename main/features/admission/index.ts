@@ -48,6 +48,7 @@ import { readBackendHealth, readWebhooks } from './webhooks.ts'
 
 export { AuditSession } from './audit/auditSession.ts'
 export { findMissingNamespaces, notFoundReason } from './audit/validateRequest.ts'
+export { createAdmissionSessions } from './forecast/index.ts'
 export { createAdmissionImpact } from './impact/index.ts'
 export { OwnerIndex } from './owners.ts'
 export { createRolloutHandlers } from './rollout/index.ts'

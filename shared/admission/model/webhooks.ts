@@ -149,7 +149,7 @@ export function readClientConfig(config: Fields): ClientConfig {
   return url === '' ? { type: 'service', service } : { type: 'both', url, service }
 }
 
-function findCaInjector(object: KubeObject): string {
+export function findCaInjector(object: KubeObject): string {
   const annotations = fieldsOf(fieldsOf(object.metadata).annotations)
   const keys = Object.keys(annotations)
   if (keys.some(key => key.startsWith('cert-manager.io/inject-'))) return 'cert-manager'

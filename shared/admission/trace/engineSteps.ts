@@ -190,7 +190,7 @@ function summarize(engineName: string, children: readonly TraceStep[]): string {
 }
 
 /** Replaces whole top-level fields. The engine's own patch is more granular, but has the same result. */
-function createPatch(before: JsonObject, after: JsonObject): readonly unknown[] {
+export function createPatch(before: JsonObject, after: JsonObject): readonly unknown[] {
   return Object.keys({ ...before, ...after })
     .filter(key => !isEqual(before[key], after[key]))
     .map(key =>

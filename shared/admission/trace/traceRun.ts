@@ -10,6 +10,7 @@ import type {
   TraceStatus,
   TraceStep,
   Verdict,
+  WebhookResponse,
 } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
@@ -45,6 +46,17 @@ export interface TraceRunOptions {
   readonly engines?: EngineTraceOptions
   /** Real responses of mutating webhooks, which take priority over predicted and assumed ones. */
   readonly lookUpDirectCall?: DirectCallLookup
+  /**
+   * Replaces the assumed response of a webhook whose response is not predicted.
+   * @param reason why the policies of Kyverno or Gatekeeper do not decide. Null for any other webhook.
+   */
+  readonly assumeResponse?: (
+    webhook: Webhook,
+    object: JsonObject | null,
+    reason: string | null,
+  ) => WebhookResponse
+  /** Leaves out the steps of validating policies that pass, which is several times faster. */
+  readonly omitsPasses?: boolean
 }
 
 /** The mutable state of one request as it passes through the admission chain. */
@@ -52,6 +64,8 @@ export class TraceRun {
   readonly policyCache: PolicyCache
   readonly isCanceled: (() => boolean) | undefined
   readonly lookUpDirectCall: DirectCallLookup | undefined
+  readonly assumeResponse: TraceRunOptions['assumeResponse']
+  readonly omitsPasses: boolean
   readonly engines: EngineTraceOptions
   readonly cluster: ClusterState
   /**
@@ -85,6 +99,8 @@ export class TraceRun {
     this.policyCache = options.policyCache
     this.isCanceled = options.isCanceled
     this.lookUpDirectCall = options.lookUpDirectCall
+    this.assumeResponse = options.assumeResponse
+    this.omitsPasses = options.omitsPasses ?? false
     this.engines = options.engines ?? {}
     this.#request = request
     this.#recorder = createClusterRecorder(cluster)

@@ -3,16 +3,18 @@ import {
   type PolicyDecision,
   type ValidationFailure,
 } from '#shared/admission/evaluation/decisions.ts'
+import { noVariables } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
   findRequestNamespace,
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
+import { type PassedValidations, screenValidatingPolicy } from '#shared/admission/evaluation/screening.ts'
 import type { Binding, Policy } from '#shared/admission/model/policies.ts'
 import { goStructJson } from '#shared/apiserver/go/index.ts'
 import { admissionForbidden } from '#shared/apiserver/plugins/statuses.ts'
 import type { TraceStatus } from '#shared/apiserver/request/types.ts'
-import { getOrCreate } from '#shared/async/index.ts'
+import { getOrCreate, once } from '#shared/async/index.ts'
 import {
   type ConfigurationError,
   createPolicyStep,
@@ -40,7 +42,9 @@ const statusCodes: ReadonlyMap<string, number> = new Map([
 export function runValidatingPolicies(run: TraceRun): void {
   const denials: Rejection[] = []
   const annotations = new Map<string, Map<string, Set<string>>>()
+  const passes = run.omitsPasses ? createScreen(run) : null
   for (const item of matchPolicies('validating', run)) {
+    if (item.type === 'invocation' && passes?.(item.invocation)) continue
     if (item.type === 'step') run.addStep(item.step)
     else if (run.denial !== null) {
       const [policy, binding] =
@@ -60,6 +64,23 @@ export function runValidatingPolicies(run: TraceRun): void {
       'Several policies deny the request. The trace shows the denial from the first policy in alphabetical order, but the API server may report any of the denials.',
     )
   run.denyWithFirst(denials)
+}
+
+/** Returns a fast check that is true only if a policy certainly has no effect on the request. */
+function createScreen(run: TraceRun): (invocation: Invocation) => boolean {
+  const passed: PassedValidations = new Map()
+  const getContext = once(() => {
+    const namespace = findRequestNamespace(run.request, run.cluster)
+    if (namespace.type === 'missing') return null
+    return withNamespace(createEvaluationContext(run, run.request, noVariables), namespace)
+  })
+  return ({ policy, param, isEquivalent }) => {
+    const shared = isEquivalent ? null : getContext()
+    if (shared === null) return false
+    const input = param.object === null ? shared.input : { ...shared.input, params: param.object }
+    const context = { ...shared, input, variables: policy.expressions().variables, omitValues: true }
+    return screenValidatingPolicy(policy, context, param.object === null ? passed : new Map()) !== null
+  }
 }
 
 function handleConfigurationError(error: ConfigurationError, run: TraceRun): Rejection | null {

@@ -109,7 +109,8 @@ function resolveResponse(
   const serviceCheck = assumed === null ? handleUnknownResponse(webhook, run, dryRunHint) : null
   if (serviceCheck?.type === 'failed') return serviceCheck
   const prediction = match.isEquivalent ? null : predictWebhook(webhook, run)
-  const response = prediction?.response ?? assumed
+  const response =
+    prediction?.response ?? run.assumeResponse?.(webhook, object, prediction?.reason ?? null) ?? assumed
   const result: CallResult =
     response === null
       ? { type: 'unknown', reason: prediction?.reason ?? dryRunHint }

@@ -204,7 +204,7 @@ function matchesOperation({ match }: Policy, operation: string): boolean {
 
 export function createAuditRequest(
   object: KubeObject,
-  info: ResourceInfo,
+  info: Pick<ResourceInfo, 'group' | 'version' | 'resource' | 'kind' | 'namespaced'>,
   operation: Operation,
   user: Subject,
 ): TraceRequest {

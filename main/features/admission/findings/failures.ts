@@ -24,11 +24,10 @@ const policyErrorPattern =
 const inactivePolicyPattern = /^(binding-without-policy|template-errors|engine-policy-not-(ready|received))$/
 const expiryPattern = /-(expires|expired)$/
 
-export function getAdmissionFailures(
-  view: FindingsView,
+export function classifyFindings(
+  view: Pick<FindingsView, 'findings' | 'webhooks'>,
   input: CheckInput,
-  target: CommandTarget | null,
-): FailureReport {
+): Pick<FailureReport, 'failures' | 'riskCount'> {
   const webhookReport = findWebhookFailures(view, input)
   const failures = [...webhookReport.failures]
   const keyOf = ({ objects: [first] }: Finding): string => `${first?.kind}|${first?.ref.name}`
@@ -41,6 +40,14 @@ export function getAdmissionFailures(
     failures.push(...findingFailures)
     if (findingFailures.length === 0 && finding.severity !== 'info') riskCount++
   }
+  return { failures, riskCount }
+}
+
+export function getAdmissionFailures(
+  view: FindingsView,
+  input: CheckInput,
+  target: CommandTarget | null,
+): FailureReport {
   const { sources, metrics, sampleRuns, engineGaps = [] } = view
   const needsMetrics =
     !input.sources.servedApis.mayLackCrds &&
@@ -48,8 +55,7 @@ export function getAdmissionFailures(
   const policyGaps = view.omitted > 0 ? ['There are too many findings to check them all.'] : engineGaps
   const settledGaps = view.pendingCount > 0 ? [] : policyGaps
   return {
-    failures,
-    riskCount,
+    ...classifyFindings(view, input),
     complete: view.pendingCount === 0 && sampleRuns.done === sampleRuns.total,
     unreadable: [
       ...findUnverifiedWebhooks(input, target),

@@ -14,6 +14,7 @@ import { getMinorOrNewest } from '#shared/kube/index.ts'
 import type { OpenPortForward } from '../health/certificateProber.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { BackgroundSources } from './backgroundSources.ts'
+import { forgetFailingWebhooks, recordFailingWebhooks } from './failingWebhooks.ts'
 import { getAdmissionFailures } from './failures.ts'
 import { computeFindings, type FindingsResult } from './read.ts'
 import { WorkerExpressions } from './workerExpressions.ts'
@@ -50,6 +51,7 @@ export function openFindings(
   const expressions = liveView.register(new WorkerExpressions(worker, liveView.onChange))
   const background = liveView.register(new BackgroundSources(api, worker, clock, liveView.onChange))
   const crds = liveView.register(new CrdSummaryWatch(liveView))
+  liveView.register({ close: () => forgetFailingWebhooks(api) })
   const applyOptIns = ({ readSecrets, probeServers }: FindingsOptIns): void => {
     if (readSecrets === true) secretReadOptIns.add(api)
     if (probeServers === true) serverProbeOptIns.add(api)
@@ -68,6 +70,7 @@ export function openFindings(
     const checkSources = wrapSources(crds.wrapSources(sources))
     const checks = computeFindings(checkSources, { decodeCaBundle, expressions, minor }, background)
     const { checkInput, ...result } = await backgroundSlicer.run(checks)
+    recordFailingWebhooks(api, checkInput)
     const { done, total } = background.sampleRunner.progress
     const { metrics, status } = background.calls.metricsPoller
     const view: FindingsView = {

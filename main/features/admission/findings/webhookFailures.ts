@@ -22,7 +22,7 @@ const callErrorPattern =
 
 /** Returns a failure for each failing webhook that matches requests, plus the related findings. */
 export function findWebhookFailures(
-  view: FindingsView,
+  view: Pick<FindingsView, 'findings' | 'webhooks'>,
   input: CheckInput,
 ): { readonly failures: readonly Failure[]; readonly relatedFindings: ReadonlySet<Finding> } {
   const failingById = new Map(

@@ -10,6 +10,7 @@ import type {
 } from '#shared/apiserver/request/types.ts'
 import type { AuditFile, PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import type {
   AuditCaveats,
   AuditedObject,
@@ -19,6 +20,7 @@ import type {
 import type { AuthorizationQuery, AuthorizationResult } from '#shared/rbac/request.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoResults } from '../audit/messages.ts'
 import type { FindingJob, FindingJobResults } from '../findings/messages.ts'
+import type { AdmitJob, AdmitResults } from '../forecast/messages.ts'
 import type { ManifestResult } from './manifest.ts'
 import type { FullManifests } from './outline.ts'
 
@@ -42,6 +44,8 @@ export type StateUpdate =
     }
   /** An object from an earlier document, which later requests see as stored. */
   | { readonly type: 'earlier'; readonly object: KubeObject }
+  /** The changes that define the `after` side of a forecast. */
+  | { readonly type: 'plan'; readonly changes: readonly ObjectChange[] }
   /** `key` is the result of `kindKey`. */
   | { readonly type: 'schema'; readonly key: string; readonly schema: SchemaLookup }
   | {
@@ -87,6 +91,7 @@ export type Job =
       readonly isOutline?: boolean
     }
   | TraceJob
+  | AdmitJob
   | (RequestJob & { readonly type: 'evaluate'; readonly playgroundInput: PlaygroundInput })
   | { readonly type: 'auditFindings'; readonly start: number }
   | { readonly type: 'auditNotEvaluated'; readonly object: ObjectId }
@@ -119,6 +124,7 @@ export interface DependencyReport {
 
 export interface JobResults extends FindingJobResults {
   readonly findings: readonly FindingJobResults[FindingJob['type']][]
+  readonly admit: DependencyReport & AdmitResults
   readonly parse: ManifestResult
   readonly trace: DependencyReport & {
     readonly trace: Trace

@@ -41,6 +41,8 @@ export class ClusterStateStore {
   readonly #earlierObjects = new Overlay([])
   /** Resource types defined by CRDs in earlier documents of the traced manifest. */
   readonly #crdResources: ResourceInfo[] = []
+  /** Only forecasts apply it. */
+  readonly plan = new Overlay([])
 
   apply(update: StateUpdate): void {
     switch (update.type) {
@@ -59,6 +61,10 @@ export class ClusterStateStore {
         return
       case 'earlier':
         this.#addEarlierObject(update.object)
+        return
+      case 'plan':
+        for (const { before, after } of update.changes)
+          this.plan.add({ before, after: after && withControlPlaneFields(withoutResourceVersion(after)) })
         return
       case 'schema':
         this.#schemas.set(update.key, update.schema)

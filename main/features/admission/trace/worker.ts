@@ -11,6 +11,7 @@ import { getOrCreate } from '#shared/async/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import { AuditRun } from '../audit/run.ts'
 import { runFindingJob } from '../findings/findingJobs.ts'
+import { runAdmitJob } from '../forecast/admitJob.ts'
 import type { WorkerReply, WorkerRequest } from './admissionWorker.ts'
 import { contextOf, directCallKey } from './keys.ts'
 import { type ManifestResult, readManifest } from './manifest.ts'
@@ -59,6 +60,13 @@ function runJob(job: Job, stateKey: string, isCanceled: () => boolean): JobResul
       const request = restoreRequest(job.request, job.texts, readManifestCached)
       const evaluations = evaluatePlayground(job.playgroundInput, request, cluster, isCanceled)
       return { result: evaluations, ...getDependencyReport(store, getDependencies()) }
+    }
+    case 'admit': {
+      const store = getStore(stateKey)
+      const { cluster, getDependencies } = store.createTrackedState({ ...job, assumeWebhooks: 'allow' })
+      const policyCache = getPolicyCache(contextOf(stateKey))
+      const results = runAdmitJob(job, cluster, store.plan, { policyCache, isCanceled })
+      return { ...results, ...getDependencyReport(store, getDependencies()) }
     }
     case 'beginAudit':
       audit = new AuditRun(job.config, getStore(stateKey), isCanceled)

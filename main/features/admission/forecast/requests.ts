@@ -1,0 +1,49 @@
+/** The requests that precede a workload's next Pod. */
+
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import { at, type Fields, fieldsOf, type KubeObject, objectOf, parseApiVersion } from '#shared/kube/index.ts'
+import { createAuditRequest } from '#shared/policy/audit/auditor.ts'
+import { createPodOwner } from '#shared/policy/audit/nextPod.ts'
+import { getLikelyRequester } from '#shared/policy/audit/requester.ts'
+
+const restartableKinds: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet']
+const hashLabel: Fields = { 'pod-template-hash': 'xxxxxxxxxx' }
+
+function createRequest(object: KubeObject, operation: 'CREATE' | 'UPDATE'): TraceRequest {
+  const { apiVersion, kind } = object
+  const info = { ...parseApiVersion(apiVersion), kind, resource: `${kind.toLowerCase()}s`, namespaced: true }
+  return createAuditRequest(object, info, operation, getLikelyRequester(object))
+}
+
+function addAt(value: unknown, [key, ...rest]: readonly string[], fields: Fields): Fields {
+  return {
+    ...fieldsOf(value),
+    ...(key === undefined ? fields : { [key]: addAt(at(value, key), rest, fields) }),
+  }
+}
+
+/** The update that `kubectl rollout restart` makes, or an unchanged update for a kind without rollouts. */
+export function createDeployRequest(workload: KubeObject, now: number): TraceRequest {
+  const request = createRequest(workload, 'UPDATE')
+  if (!restartableKinds.includes(workload.kind)) return request
+  const annotation = { 'kubectl.kubernetes.io/restartedAt': new Date(now).toISOString() }
+  return {
+    ...request,
+    object: objectOf(addAt(workload, ['spec', 'template', 'metadata', 'annotations'], annotation)),
+  }
+}
+
+/** Creates the ReplicaSet of a Deployment or the Job of a CronJob. Null for other kinds. */
+export function createOwnerRequest(workload: KubeObject): TraceRequest | null {
+  const [owner] = createPodOwner(workload)
+  if (owner === undefined) return null
+  if (owner.kind !== 'ReplicaSet') return createRequest(owner, 'CREATE')
+  // Source: kubernetes, pkg/controller/deployment/sync.go.
+  const annotations = { 'deployment.kubernetes.io/revision': '1', ...workload.metadata.annotations }
+  const replicaSet = [
+    ['metadata', 'labels'],
+    ['spec', 'selector', 'matchLabels'],
+    ['spec', 'template', 'metadata', 'labels'],
+  ].reduce((object, path) => addAt(object, path, hashLabel), addAt(owner, ['metadata'], { annotations }))
+  return { ...createRequest(owner, 'CREATE'), object: objectOf(replicaSet) }
+}
