@@ -40,7 +40,7 @@ const layers = {
     'async ip kube',
     'commands overlay quantity secrets',
     'diff kinds printing rbac',
-    'cel manifest network',
+    'cel manifest network scheduling',
     'apiserver',
     'admission',
     'policy',
@@ -99,6 +99,11 @@ export default {
       'diagnosis-rules-read-only-the-model',
       { path: '^main/cluster/diagnosis/rules/', pathNot: tests },
       { pathNot: '^(shared|main/cluster/(model|diagnosis/rules))/' },
+    ),
+    forbid(
+      'forecast-rules-read-only-the-model',
+      { path: '^main/cluster/forecast/rules/', pathNot: tests },
+      { pathNot: '^(shared|main/cluster/(model|diagnosis|forecast/rules))/' },
     ),
     forbid('preload-imports-only-ipc', { path: '^preload/' }, { path: '^shared/(?!ipc/)' }),
     forbid(

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { type Contexts, contextHandlers, resourceHandlers } from '#main/cluster/api/index.ts'
 import { createProblemHandlers } from '#main/cluster/diagnosis/index.ts'
+import { createForecastHandlers, type ForecastDependencies } from '#main/cluster/forecast/index.ts'
 import { type Kubeconfig, tokenUpdatesSettled } from '#main/cluster/kubeconfig/index.ts'
 import { namespaceHandlers } from '#main/cluster/watch/index.ts'
 import { createAccessHandlers, createAccessImpact } from '#main/features/access/index.ts'
@@ -8,6 +9,7 @@ import {
   assertDryRunSupported,
   createAdmission,
   createAdmissionImpact,
+  createAdmissionSessions,
   createBundleDecoder,
   createRolloutHandlers,
   createTraceService,
@@ -42,6 +44,7 @@ import { createTransfers } from '#main/features/transfers/index.ts'
 import { createUpgrade, type Upgrade } from '#main/features/upgrade/index.ts'
 import { createUsage } from '#main/features/usage/index.ts'
 import { createWrites } from '#main/features/writes/create.ts'
+import { createForecastPredictor } from '#main/features/writes/forecastPredictor.ts'
 import { createImpactHandlers } from '#main/features/writes/impact.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { snapshotHandlers } from '#main/offline/snapshot/files/handlers.ts'
@@ -89,6 +92,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const writeServices = createWriteServices(services, objects, traces)
   const helm = createHelm(services)
   const views = createViewHandlers(services, traces, helm, streams.openPort)
+  const forecastDeps = { ...services, openAdmission: createAdmissionSessions(services) }
   const upgrade = createUpgrade({
     ...services,
     views,
@@ -129,7 +133,8 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
         readState: (context, signal, read) => readLoaded(services, { context, signal }, read),
         openDraft: writeServices.handlers['writes.openDraft'],
       }),
-      ...createPlanImpactHandlers(services, writeServices.writes, upgrade),
+      ...createForecastHandlers(forecastDeps),
+      ...createPlanImpactHandlers(forecastDeps, writeServices.writes, upgrade),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),
       ...settingsHandlers(settings, services.storageWarnings, {
@@ -221,8 +226,9 @@ function createMultiClusterHandlers(
 }
 
 /** Predicts what planned writes would do to the rest of the cluster. */
-function createPlanImpactHandlers(deps: Services, writes: Writes, upgrade: Upgrade) {
+function createPlanImpactHandlers(deps: Services & ForecastDependencies, writes: Writes, upgrade: Upgrade) {
   return createImpactHandlers(deps, writes, [
+    createForecastPredictor(deps),
     upgrade.watchImpact,
     createAdmissionImpact(deps),
     createAccessImpact(deps),

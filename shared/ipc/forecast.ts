@@ -31,7 +31,7 @@ export interface Break extends ClusterProblem {
 
 /** Something to know that is not a failure, such as a needed restart. */
 export interface ForecastNote {
-  readonly code: 'restart' | 'revert' | 'capacity' | 'expected' | 'interruption'
+  readonly code: 'restart' | 'revert' | 'capacity' | 'expected' | 'interruption' | 'mutation'
   readonly object: LinkedObject
   readonly title: string
   readonly detail: string

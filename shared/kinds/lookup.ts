@@ -58,6 +58,8 @@ export interface Reference {
   readonly isOptional: boolean
   /** True if a running container does not see changes, as with environment variables and subPath mounts. */
   readonly isReadAtStart?: boolean
+  /** The keys of a ConfigMap or Secret that are used. Absent if all are. */
+  readonly keys?: readonly string[]
 }
 
 export const kinds = {

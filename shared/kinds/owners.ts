@@ -33,3 +33,24 @@ export function finalizersOf(object: unknown): readonly string[] {
     name => typeof name === 'string',
   )
 }
+
+/** Name segments too generic to identify a controller. */
+const genericSegments = new Set([
+  'com',
+  'dev',
+  'finalizer',
+  'finalizers',
+  'k8s',
+  'kubernetes',
+  'net',
+  'org',
+  'sigs',
+  'controller',
+])
+
+/** Extracts keywords that may appear in the controller's name, such as `example` from `foo.example.com/x`. */
+export function extractKeywords(finalizer: string): readonly string[] {
+  return finalizer
+    .split(/[./]/)
+    .filter(keyword => keyword.length >= 4 && !genericSegments.has(keyword.toLowerCase()))
+}

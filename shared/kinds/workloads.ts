@@ -32,16 +32,15 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
     field = 'name',
     { isOptional = false, isReadAtStart = relation === 'reads' }: Usage = {},
   ): void => {
-    if (source !== undefined)
-      references.push(
-        ...referenceByName(
-          relation,
-          kind,
-          namespace,
-          textAt(source, field),
-          isOptional || at(source, 'optional') === true,
-        ).map(reference => (isReadAtStart ? { ...reference, isReadAtStart } : reference)),
-      )
+    if (source === undefined) return
+    const keys = [source, ...listAt(source, 'items')].flatMap(item => textAt(item, 'key') || [])
+    const mayBeAbsent = isOptional || at(source, 'optional') === true
+    for (const reference of referenceByName(relation, kind, namespace, textAt(source, field), mayBeAbsent))
+      references.push({
+        ...reference,
+        ...(isReadAtStart && { isReadAtStart }),
+        ...(keys.length > 0 && { keys }),
+      })
   }
   add('runs on', kinds.node, spec, 'nodeName', { isOptional: true })
   add('runs as', kinds.serviceAccount, spec, 'serviceAccountName', {

@@ -82,7 +82,7 @@ export class Overlay {
   }
 
   /** Returns objects of any kinds as they are on one side of the changes, even if `objects` lacks a changed one. */
-  getObjects(objects: readonly KubeObject[], side: keyof ObjectChange): readonly KubeObject[] {
+  getObjects(objects: readonly KubeObject[], side: 'before' | 'after'): readonly KubeObject[] {
     return [
       ...objects.filter(object => !this.#byKind.get(kindKeyOf(object))?.changes.has(keyOf(object))),
       ...this.changes.flatMap(change => change[side] ?? []),

@@ -4,10 +4,25 @@
  */
 
 export { createProblemHandlers } from './handlers.ts'
-export { explainMissing, idOfObject, severityOf, toUnlinkedObject, worstOf } from './rules/causes.ts'
-export { Diagnosis } from './rules/diagnosis.ts'
+export { stripErrorPrefix } from './rules/blockedRequests.ts'
+export {
+  createExplanation,
+  type Explanation,
+  explainMissing,
+  idOfObject,
+  type RuleContext,
+  severityOf,
+  toLink,
+  toUnlinkedObject,
+  worstOf,
+} from './rules/causes.ts'
+export { explainCreateFailure } from './rules/creationCauses.ts'
+export { Diagnosis, type DiagnosisInputs } from './rules/diagnosis.ts'
 export { findBlockingPdbs } from './rules/drainBudgets.ts'
 export { findBlockingWebhooks, matchesEvictions } from './rules/drainWebhooks.ts'
-export { workloadOf } from './rules/podCauses.ts'
-export { extensionGroupPattern } from './rules/requiredLinks.ts'
+export { explainMissingKey, explainUnscheduled, workloadOf } from './rules/podCauses.ts'
+export { explainBackendPort } from './rules/portCauses.ts'
+export { listProblems } from './rules/problems.ts'
+export { extensionGroupPattern, getRequiredLinks } from './rules/requiredLinks.ts'
+export { explainService } from './rules/rootCauses.ts'
 export { type DiagnosisDependencies, type DiagnosisQuery, watchDiagnosis } from './watchDiagnosis.ts'

@@ -1,4 +1,6 @@
 /** Predicts what a change or an outage breaks, by running the diagnosis on the cluster as it would be. */
 
 export type { AdmissionSession, OpenAdmissionSession } from './admissionSession.ts'
+export { createForecastHandlers, watchChangeForecast } from './handlers.ts'
 export type { AdmissionAnswer, AdmissionQuestion, RequiredWebhook } from './rules/admission.ts'
+export type { ForecastDependencies } from './watchForecast.ts'

@@ -23,6 +23,10 @@ export abstract class ResourceGraph {
     return false
   }
 
+  isDeleted(id: string): boolean {
+    return this.isPlanned(id) && this.get(id) === undefined
+  }
+
   /** Returns the link's target, unless the link specifies a different UID. */
   target({ id, uid }: Link): GraphResource | undefined {
     const resource = this.get(id)

@@ -35,6 +35,7 @@ import {
 } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 import { extractNetworkSpec } from './networkSpec.ts'
+import { extractFootprint } from './podFootprint.ts'
 import { detectSymptom, type Symptom } from './symptoms.ts'
 
 export type Labels = Readonly<Record<string, string>>
@@ -63,6 +64,8 @@ interface PodState {
   readonly isReady: boolean
   readonly isMirror: boolean
   readonly hasController: boolean
+  /** The fields that schedulers and quotas count. */
+  readonly spec: object
 }
 
 export interface GraphResource {
@@ -239,6 +242,7 @@ function getPodState(pod: KubeObject): PodState {
     isReady: isPodReady(pod),
     isMirror: pod.metadata.annotations?.[mirrorAnnotation] !== undefined,
     hasController: mainOwner(pod)?.isController === true,
+    spec: extractFootprint(pod),
   }
 }
 

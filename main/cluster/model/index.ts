@@ -8,6 +8,7 @@ export { commonKinds } from './commonKinds.ts'
 export { ResourceGraph } from './graph.ts'
 export {
   byId,
+  createLink,
   endpointSliceKind,
   eventKind,
   type GraphResource,
@@ -24,12 +25,14 @@ export {
   pvcKind,
   refOf,
   secretKind,
+  toGraphResource,
   toLinkedObject,
 } from './graphResource.ts'
 export { IndexedGraph } from './indexedGraph.ts'
 export { LiveModel } from './liveModel.ts'
 export { combineLoadStatus, describeLoadGaps } from './loadStatus.ts'
 export { isRoute } from './networkSpec.ts'
+export { toPlaceholderName } from './overlayGraph.ts'
 export { toPodOutline } from './podOutline.ts'
 export { type ReadOptions, readModel } from './readModel.ts'
 export { ResourceIndex } from './resourceIndex.ts'

@@ -1,5 +1,5 @@
 import { getOrCreate } from '#shared/async/index.ts'
-import { type LabelSelector, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { type KubeObject, type LabelSelector, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import type { Overlay } from '#shared/overlay/index.ts'
 import { ResourceGraph } from './graph.ts'
 import {
@@ -11,6 +11,11 @@ import {
   toGraphResource,
 } from './graphResource.ts'
 import { IndexedGraph } from './indexedGraph.ts'
+
+/** Stands for the name that the API server derives from `generateName`. */
+export function toPlaceholderName({ metadata }: KubeObject, index: number): string {
+  return `${textAt(metadata, 'generateName')}${String(index).padStart(5, 'x')}`
+}
 
 /** A graph with planned changes. It indexes only the changed objects, and reads the others from `base`. */
 export class OverlayGraph extends ResourceGraph {
@@ -28,8 +33,7 @@ export class OverlayGraph extends ResourceGraph {
       // The API server rejects an object whose kind is not served.
       if (!object || !info) continue
       const { namespace = '' } = object.metadata
-      const generateName = textAt(object.metadata, 'generateName')
-      const name = object.metadata.name || `${generateName}${String(this.#changedIds.size).padStart(5, 'x')}`
+      const name = object.metadata.name || toPlaceholderName(object, this.#changedIds.size)
       const id = idOf(internKind(info), namespace, name)
       const resource =
         after && toGraphResource(apis, info, { ...after, metadata: { ...after.metadata, name } })

@@ -1,8 +1,8 @@
 import { mirrorAnnotation } from '#shared/apiserver/eviction/filters.ts'
 import { apiVersionOf, type Target } from '#shared/kube/index.ts'
-import { type GraphResource, refOf } from './graphResource.ts'
+import { type GraphResource, nodeNameOf, refOf } from './graphResource.ts'
 
-/** Rebuilds the part of a Pod that eviction rules read, so that whole Pods need not stay in memory. */
+/** Rebuilds the part of a Pod that eviction, scheduling and quota rules read, so that whole Pods need not stay in memory. */
 export function toPodOutline(resource: GraphResource): Target {
   const { namespace, name, uid, labels, owners, symptom, pod } = resource
   const ownerReferences = owners.slice(0, 1).map(owner => ({
@@ -25,5 +25,10 @@ export function toPodOutline(resource: GraphResource): Target {
     phase: pod?.phase,
     conditions: [{ type: 'Ready', status: pod?.isReady ? 'True' : 'False' }],
   }
-  return { kind: 'Pod', ref: refOf(resource), object: { apiVersion: 'v1', kind: 'Pod', metadata, status } }
+  const spec = { ...pod?.spec, nodeName: nodeNameOf(resource) }
+  return {
+    kind: 'Pod',
+    ref: refOf(resource),
+    object: { apiVersion: 'v1', kind: 'Pod', metadata, spec, status },
+  }
 }

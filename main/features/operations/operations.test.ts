@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { effectivePropagation } from '#main/features/writes/plan/propagation.ts'
+import { extractKeywords } from '#shared/kinds/index.ts'
 import { targetFixture } from '#test/support/operations.ts'
-import { extractKeywords } from './deletion/finalizers.ts'
 import { findKnownFinalizer } from './deletion/knownFinalizers.ts'
 import { formatKindCounts } from './deletion/preview.ts'
 import { generateJobName } from './jobs.ts'

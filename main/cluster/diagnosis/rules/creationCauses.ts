@@ -23,7 +23,7 @@ const notFoundPatterns: readonly (readonly [RegExp, GroupKind])[] = [
 
 export function explainCreateFailure(
   owner: GraphResource,
-  symptom: Symptom,
+  symptom: Pick<Symptom, 'message' | 'since'>,
   context: RuleContext,
 ): Explanation {
   const { message, since } = symptom
@@ -46,7 +46,7 @@ export function explainCreateFailure(
 /** Simulates admission to find the webhook or policy behind a timeout or validation error. */
 function explainByTrace(
   owner: GraphResource,
-  { message, since }: Symptom,
+  { message, since }: Pick<Symptom, 'message' | 'since'>,
   context: RuleContext,
 ): Explanation | null {
   const isTimeout = findDenials(message).some(({ attribution }) => attribution.failure?.type === 'timeout')

@@ -39,6 +39,8 @@ const syncErrorPattern = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/
 export interface DiagnosisInputs extends Pick<RuleContext, 'model' | 'evidence' | 'now'> {
   /** Saves a pass over the whole graph. */
   readonly candidates?: ReadonlySet<GraphResource>
+  /** For a planned state: the result for an object whose status would change. Undefined leaves it to the rules. */
+  readonly predict?: (resource: GraphResource, context: RuleContext) => Explanation | null | undefined
 }
 
 /** Finds root causes at one point in time. Results are cached, so use a new instance after every change. */
@@ -46,21 +48,28 @@ export class Diagnosis implements RuleContext {
   readonly model: ClusterModel
   readonly evidence: ExternalEvidence
   readonly now: number
-  readonly candidates: ReadonlySet<GraphResource>
   /** Objects that were found healthy, with the IDs of the objects that this result depends on. */
   readonly healthy = new Map<GraphResource, readonly string[]>()
   readonly rootCauses: RootCauses
   readonly #explanations = new Map<GraphResource, Explanation | null>()
   readonly #routeCauses: RouteCauses
+  readonly #predict: DiagnosisInputs['predict']
+  #candidates: ReadonlySet<GraphResource> | undefined
 
-  constructor({ model, evidence, now, candidates }: DiagnosisInputs) {
+  constructor({ model, evidence, now, candidates, predict }: DiagnosisInputs) {
     this.model = model
     this.evidence = evidence
     this.now = now
-    this.candidates = candidates ?? new Set([...model.graph.all()].filter(mayHaveProblem))
+    this.#candidates = candidates
+    this.#predict = predict
     this.#routeCauses = new RouteCauses(model)
     const failures = evidence.reports.flatMap(report => report.failures)
     this.rootCauses = new RootCauses(failures, this)
+  }
+
+  get candidates(): ReadonlySet<GraphResource> {
+    this.#candidates ??= new Set([...this.model.graph.all()].filter(mayHaveProblem))
+    return this.#candidates
   }
 
   /** Returns the object's root cause, or null if it has no problem. */
@@ -70,12 +79,15 @@ export class Diagnosis implements RuleContext {
 
   /** Returns the cause of the object's own symptoms. Null if it is healthy or still within a grace period. */
   readonly explain = (resource: GraphResource): Explanation | null => {
-    if (!this.candidates.has(resource)) return null // Known to have no problem.
+    const isCandidate = this.#candidates?.has(resource) ?? mayHaveProblem(resource)
+    if (!isCandidate && this.#predict === undefined) return null
     const cached = this.#explanations.get(resource)
     if (cached !== undefined) return cached
     // Cache null first, so that an ownership cycle cannot recurse forever.
     this.#explanations.set(resource, null)
-    const result = this.isSuperseded(resource) ? null : this.#diagnose(resource)
+    let result = this.#predict?.(resource, this)
+    if (result === undefined)
+      result = !isCandidate || this.isSuperseded(resource) ? null : this.#diagnose(resource)
     this.#explanations.set(resource, result)
     return result
   }
@@ -101,7 +113,9 @@ export class Diagnosis implements RuleContext {
   #diagnose(resource: GraphResource): Explanation | null {
     const { symptom, kind } = resource
     if (symptom?.type === 'deleting') return explainStuckDeletion(resource, symptom, this)
-    if (!isUnhealthy(resource)) return this.#explainBrokenLink(resource)
+    // The status of a planned object describes its previous spec.
+    if (!isUnhealthy(resource) || this.model.graph.isPlanned(resource.id))
+      return this.#explainBrokenLink(resource)
     if (kind === podKind) return symptom && explainPod(resource, symptom, this)
     // An unhealthy EndpointSlice is diagnosed through its Pods.
     if (kind === endpointSliceKind) return null

@@ -1,7 +1,22 @@
 /** Explains why a Pod is not running or ready. A symptom's `detail` is a container, image or reason. */
-import { type GraphResource, linkByName, pvcKind, type Symptom } from '#main/cluster/model/index.ts'
+
+import {
+  type ClusterModel,
+  type GraphResource,
+  type Link,
+  linkByName,
+  pvcKind,
+  type Symptom,
+} from '#main/cluster/model/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
-import { createExplanation, type Explanation, explainMissing, minuteMs, type RuleContext } from './causes.ts'
+import {
+  createExplanation,
+  type Explanation,
+  explainMissing,
+  minuteMs,
+  type RuleContext,
+  toUnlinkedObject,
+} from './causes.ts'
 
 /** How long a Pod can take to start or become ready before that is reported. */
 const startGraceMs = 2 * minuteMs
@@ -83,7 +98,10 @@ function explainPvcFailure(
   return null
 }
 
-function explainUnscheduled(workload: GraphResource, { message, since }: Symptom): Explanation {
+export function explainUnscheduled(
+  workload: GraphResource,
+  { message, since }: Pick<Symptom, 'message' | 'since'>,
+): Explanation {
   // The scheduler appends why preemption does not help, which repeats the reasons.
   const [detail = ''] = message.split(/\.? (?:no new claims to deallocate, )?preemption:/)
   const resourceNames = [...detail.matchAll(/Insufficient ([\w./-]*\w)/g)].map(([, name]) => name)
@@ -145,20 +163,26 @@ function explainMissingConfig(
   const [, kind, name = ''] = /\b(secret|configmap)s? "([^"]+)" not found/.exec(message) ?? []
   if (kind !== undefined && model.find(linkFor(kind, name)).resources.length === 0)
     return explainMissing(pod, linkFor(kind, name), since)
-  const [, key, objectKind, objectName = ''] =
+  const [, key = '', objectKind, objectName = ''] =
     /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
-  if (objectKind !== undefined) {
-    const link = linkFor(objectKind, objectName)
-    const responsible = model.find(link).resources[0] ?? explainMissing(pod, link).cause.responsibleObject
-    return createExplanation('key', responsible, {
-      title: `${objectKind} ${objectName} has no key ${key}`,
-      detail: message,
-      since,
-      key: `${link.id}|${key}`,
-    })
-  }
+  if (objectKind !== undefined)
+    return explainMissingKey(model, linkFor(objectKind, objectName), key, { message, since })
   const missingLink = pod.links.find(link => !link.isOptional && model.isMissing(link))
   return missingLink === undefined ? null : explainMissing(pod, missingLink, since)
+}
+
+export function explainMissingKey(
+  model: ClusterModel,
+  link: Link,
+  key: string,
+  { message, since }: Pick<Symptom, 'message' | 'since'>,
+): Explanation {
+  return createExplanation('key', model.find(link).resources[0] ?? toUnlinkedObject(link), {
+    title: `${link.kind.kind} ${link.name} has no key ${key}`,
+    detail: message,
+    since,
+    key: `${link.id}|${key}`,
+  })
 }
 
 function explainSlowStart(

@@ -127,7 +127,7 @@ export class RootCauses {
 }
 
 /** Explains why a Service has no ready endpoints. */
-function explainService(service: GraphResource, context: RuleContext): Explanation | null {
+export function explainService(service: GraphResource, context: RuleContext): Explanation | null {
   const { model, explain } = context
   const link = service.links.find(({ selector }) => selector !== null)
   if (link === undefined) return null

@@ -2,7 +2,7 @@ import { byId, type GraphResource, internKind, refOf } from '#main/cluster/model
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import { longRunningWorkloads } from '#shared/kinds/index.ts'
+import { extractKeywords, longRunningWorkloads } from '#shared/kinds/index.ts'
 import { formatAge, ownersAt, readOwnership, textAt } from '#shared/kube/index.ts'
 import { askModel } from '../consumers.ts'
 import type { OperationContext, Target } from '../targets.ts'
@@ -111,24 +111,3 @@ const unknownLiveness: Liveness = { state: 'controller status unknown', isOwnerR
 const hasReadyReplicas = ({ health }: GraphResource): boolean => Number.parseInt(health.ready, 10) > 0
 const formatReadiness = ({ health }: GraphResource): string =>
   health.ready === '' ? 'state unknown' : `${health.ready.replace('/', ' of ')} ready`
-
-/** Name segments too generic to identify a controller. */
-const genericSegments = new Set([
-  'com',
-  'dev',
-  'finalizer',
-  'finalizers',
-  'k8s',
-  'kubernetes',
-  'net',
-  'org',
-  'sigs',
-  'controller',
-])
-
-/** Extracts keywords that may appear in the controller's name, such as `example` from `foo.example.com/x`. */
-export function extractKeywords(finalizer: string): readonly string[] {
-  return finalizer
-    .split(/[./]/)
-    .filter(keyword => keyword.length >= 4 && !genericSegments.has(keyword.toLowerCase()))
-}

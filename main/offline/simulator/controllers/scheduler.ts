@@ -1,4 +1,5 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
+import { cordonTaint, tolerates } from '#shared/scheduling/index.ts'
 import { hasCondition, toText } from '../tables/index.ts'
 import { type ControllerClient, resourceTypes } from './controllerClient.ts'
 
@@ -30,7 +31,7 @@ export function chooseNode(
 
 function getUnfitReason(node: KubeObject, pod: KubeObject): string | null {
   const taint = findUntoleratedTaint(node, pod)
-  if (at(node, 'spec', 'unschedulable') === true && !tolerates(pod, unschedulableTaint))
+  if (at(node, 'spec', 'unschedulable') === true && !tolerates(pod, cordonTaint))
     return 'node(s) were unschedulable'
   if (taint !== null) return `node(s) had untolerated taint {${taint}}`
   if (!hasCondition(node, 'Ready')) return 'node(s) were not ready'
@@ -39,25 +40,14 @@ function getUnfitReason(node: KubeObject, pod: KubeObject): string | null {
   return matches ? null : "node(s) didn't match Pod's node affinity/selector"
 }
 
-const unschedulableTaint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
-
 function findUntoleratedTaint(node: KubeObject, pod: KubeObject): string | null {
   for (const taint of listAt(node, 'spec', 'taints')) {
     const key = toText(at(taint, 'key'))
     const isSoft = toText(at(taint, 'effect')) === 'PreferNoSchedule'
-    if (isSoft || key === unschedulableTaint.key || tolerates(pod, taint)) continue
+    if (isSoft || key === cordonTaint.key || tolerates(pod, taint)) continue
     return `${key}: ${toText(at(taint, 'value'))}`
   }
   return null
-}
-
-function tolerates(pod: KubeObject, taint: unknown): boolean {
-  return listAt(pod, 'spec', 'tolerations').some(toleration => {
-    const [key, effect] = [toText(at(toleration, 'key')), toText(at(toleration, 'effect'))]
-    if (effect !== '' && effect !== at(taint, 'effect')) return false
-    if (toText(at(toleration, 'operator')) === 'Exists') return key === '' || key === at(taint, 'key')
-    return key === at(taint, 'key') && toText(at(toleration, 'value')) === toText(at(taint, 'value'))
-  })
 }
 
 /** Whether a DaemonSet Pod can run on the node. As in Kubernetes, cordoned nodes are eligible. */

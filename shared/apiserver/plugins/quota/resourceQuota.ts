@@ -115,17 +115,9 @@ function chargeQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): Pl
   const [hard, used] = [resourceListAt(status, 'hard'), resourceListAt(status, 'used')]
   const requested = pickResources(delta, hard.keys())
   const newUsage = addResources(used, requested)
-  const exceeded = [...requested.keys()].filter(resource => {
-    const [total, limit] = [newUsage.get(resource), hard.get(resource)]
-    return total !== undefined && limit !== undefined && compareQuantities(total, limit) > 0
-  })
-  const field = `status.hard${exceeded[0] === undefined ? '' : `["${exceeded[0]}"]`}`
-  if (exceeded.length > 0) {
-    const formatExceeded = (quantities: ResourceList): string =>
-      formatQuantities(pickResources(quantities, exceeded))
-    const message = `exceeded quota: ${name}, requested: ${formatExceeded(requested)}, used: ${formatExceeded(used)}, limited: ${formatExceeded(hard)}`
-    return run.forbid(message, { name, field })
-  }
+  const excess = findExcess(name, requested, used, hard)
+  if (excess !== null) return run.forbid(excess.message, { name, field: `status.hard["${excess.resource}"]` })
+  const field = 'status.hard'
   const reason =
     requested.size === 0
       ? `The request does not count against ResourceQuota ${name}.`
@@ -143,6 +135,27 @@ function chargeQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): Pl
     status: { used: newUsed },
   })
   return run.addStep('passed', reason, { name, field, chargedQuota })
+}
+
+/** The first resource that a request would take past the quota, with the API server's error. */
+export function findExcess(
+  name: string,
+  requested: ResourceList,
+  used: ResourceList,
+  hard: ResourceList,
+): { readonly resource: string; readonly message: string } | null {
+  const newUsage = addResources(used, requested)
+  const exceeded = [...requested.keys()].filter(resource => {
+    const total = newUsage.get(resource)
+    const limit = hard.get(resource)
+    return total !== undefined && limit !== undefined && compareQuantities(total, limit) > 0
+  })
+  if (exceeded[0] === undefined) return null
+  const format = (quantities: ResourceList): string => formatQuantities(pickResources(quantities, exceeded))
+  return {
+    resource: exceeded[0],
+    message: `exceeded quota: ${name}, requested: ${format(requested)}, used: ${format(used)}, limited: ${format(hard)}`,
+  }
 }
 
 const getResourceNames = (quota: KubeObject, part: 'hard' | 'used'): readonly string[] =>

@@ -33,9 +33,12 @@ export interface Evaluator {
   readonly checkConstraints: (tracked: readonly string[], object: JsonObject) => string | null
 }
 
+type QuotaRequest = Pick<TraceRequest, 'operation' | 'resource' | 'subresource' | 'oldObject'>
+type QuotaCluster = Pick<ClusterState, 'minor' | 'now'>
+
 const legacyCountResources = new Set(['configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets'])
 
-export function createEvaluator(request: TraceRequest, object: JsonObject, cluster: ClusterState): Evaluator {
+export function createEvaluator(request: QuotaRequest, object: JsonObject, cluster: QuotaCluster): Evaluator {
   const { group, resource } = request.resource
   if (group === '' && resource === 'pods') return createPodEvaluator(request, object, cluster)
   if (group === '' && resource === 'services') return createServiceEvaluator(request)
@@ -58,7 +61,7 @@ const podResources: ReadonlySet<string> = new Set([
 /** If a quota tracks one of these resources, every container must specify it. */
 const requiredResources = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory']
 
-function createPodEvaluator(request: TraceRequest, object: JsonObject, cluster: ClusterState): Evaluator {
+function createPodEvaluator(request: QuotaRequest, object: JsonObject, cluster: QuotaCluster): Evaluator {
   const isCreate = request.operation === 'CREATE' && request.subresource === ''
   const isResize = request.operation === 'UPDATE' && request.subresource === 'resize'
   const changesScope =
@@ -89,7 +92,7 @@ const hasPodLevelResources = (pod: JsonObject, minor: number): boolean => {
   )
 }
 
-function getPodUsage(pod: JsonObject, { now, minor }: ClusterState): ResourceList {
+function getPodUsage(pod: JsonObject, { now, minor }: QuotaCluster): ResourceList {
   const objectCount: ResourceList = new Map([['count/pods', quantityFromCount(1)]])
   if (isFinished(pod, now)) return objectCount
   const options = {
@@ -148,7 +151,7 @@ function checkPodConstraints(tracked: readonly string[], pod: JsonObject): strin
 
 const serviceResources = ['count/services', 'services', 'services.nodeports', 'services.loadbalancers']
 
-function createServiceEvaluator(request: TraceRequest): Evaluator {
+function createServiceEvaluator(request: QuotaRequest): Evaluator {
   return {
     affectsUsage: request.subresource === '',
     tracks: name => serviceResources.includes(name),
@@ -179,7 +182,7 @@ function createServiceEvaluator(request: TraceRequest): Evaluator {
 const pvcResources = ['persistentvolumeclaims', 'requests.storage']
 const storageClassSuffix = '.storageclass.storage.k8s.io/'
 
-function createPvcEvaluator(request: TraceRequest): Evaluator {
+function createPvcEvaluator(request: QuotaRequest): Evaluator {
   return {
     // Status updates can change usage but are never denied.
     affectsUsage: request.subresource === '',

@@ -1,0 +1,75 @@
+import { mapStream, shareStream } from '#main/cluster/live/index.ts'
+import { toPlaceholderName } from '#main/cluster/model/index.ts'
+import type { Forecast, ForecastStatus, Risks } from '#shared/ipc/forecast.ts'
+import type { HandlersOf, OutageForecast, StreamSource } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
+import { forecastChange } from './rules/change.ts'
+import { notPredicted } from './rules/context.ts'
+import { forecastOutage } from './rules/outage.ts'
+import { isUndoneDeletion } from './rules/removals.ts'
+import { forecastRisks } from './rules/risks.ts'
+import { type ForecastDependencies, watchForecast } from './watchForecast.ts'
+
+const noOutage: Omit<OutageForecast, keyof ForecastStatus> = {
+  podCount: 0,
+  during: [],
+  lasting: [],
+  recovery: 'unknown',
+  notes: [],
+  notPredicted,
+}
+const noForecast: Forecast = { breaks: [], resolves: [], notes: [], notPredicted }
+
+export function createForecastHandlers(deps: ForecastDependencies): HandlersOf<'forecast'> {
+  const initial: Omit<Risks, keyof ForecastStatus> = { risks: [], notPredicted }
+  const watchRisks = shareStream(({ context }, notify) =>
+    watchForecast(deps, { context, notify, initial, compute: forecastRisks }),
+  )
+  return {
+    'forecast.risks': ({ context }, notify) => watchRisks(deps.contexts.get(context), notify),
+    'forecast.outage': ({ context, target }, notify) =>
+      mapStream(
+        watchForecast(deps, {
+          context,
+          notify,
+          initial: noOutage,
+          compute: input => forecastOutage(input, target),
+        }),
+        (outage): OutageForecast =>
+          outage.recovery === 'recovers' && outage.gaps.length > 0
+            ? { ...outage, recovery: 'unknown' }
+            : outage,
+      ),
+  }
+}
+
+/** The forecast for planned writes. */
+export function watchChangeForecast(
+  deps: ForecastDependencies,
+  context: ContextId,
+  planned: Overlay,
+  notify: () => void,
+): StreamSource<unknown, Forecast & ForecastStatus> {
+  const overlay = new Overlay(
+    planned.changes.filter(change => !isUndoneDeletion(change)).map(withGeneratedName),
+  )
+  const stream = watchForecast(deps, {
+    context,
+    notify,
+    overlay,
+    initial: noForecast,
+    compute: input => forecastChange(input, overlay.changes),
+  })
+  // What could not be checked may keep a problem alive.
+  return mapStream(stream, forecast => (forecast.gaps.length > 0 ? { ...forecast, resolves: [] } : forecast))
+}
+
+function withGeneratedName(change: ObjectChange, index: number): ObjectChange {
+  const { after } = change
+  if (after === null || after.metadata.name) return change
+  return {
+    ...change,
+    after: { ...after, metadata: { ...after.metadata, name: toPlaceholderName(after, index) } },
+  }
+}

@@ -1,0 +1,102 @@
+/** Predicts which evictions PodDisruptionBudgets hold back. */
+
+import { createExplanation } from '#main/cluster/diagnosis/index.ts'
+import { type GraphResource, internKind, toPodOutline } from '#main/cluster/model/index.ts'
+import { evaluateEviction, getDisruptionsAllowed } from '#shared/apiserver/eviction/pdb.ts'
+import { selectorAt } from '#shared/kinds/index.ts'
+import { at, isSet, type Target, toRef } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
+import { type ClusterSide, changedObject } from './clusterSide.ts'
+import type { Outcome } from './outcomes.ts'
+import { isActivePod, isServingPod, labelOf, scaleCount } from './workloads.ts'
+
+const pdbKind = internKind({ group: 'policy', kind: 'PodDisruptionBudget' })
+
+export interface HeldEviction {
+  readonly pdb: Target
+  /** Null if the eviction only waits until other evicted Pods are replaced. */
+  readonly denial: string | null
+}
+
+function listPdbs(cluster: ClusterSide, namespace: string): readonly Target[] {
+  const resource = { group: 'policy', version: 'v1', resource: 'poddisruptionbudgets' }
+  return [...cluster.objects(pdbKind, namespace)].map(([name, object]) => ({
+    kind: pdbKind.kind,
+    object,
+    ref: toRef(resource, namespace, name),
+  }))
+}
+
+/** The PDB with the status that it has once its workloads are as in `cluster`. Source: kubernetes, pkg/controller/disruption. */
+function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boolean): Target {
+  const { spec, metadata } = pdb.object
+  const pods = findProtectedPods(cluster, pdb)
+  const expectedPods = pods.length
+  const currentHealthy = assumeReady ? expectedPods : pods.filter(isServingPod).length
+  const desiredHealthy = isSet(spec, 'maxUnavailable')
+    ? Math.max(0, expectedPods - scaleCount(at(spec, 'maxUnavailable'), expectedPods, Math.ceil))
+    : scaleCount(at(spec, 'minAvailable') ?? '100%', expectedPods, Math.ceil)
+  const status = {
+    expectedPods,
+    currentHealthy,
+    desiredHealthy,
+    disruptionsAllowed: Math.max(0, currentHealthy - desiredHealthy),
+    observedGeneration: metadata.generation,
+  }
+  return { ...pdb, object: { ...pdb.object, status } }
+}
+
+function findProtectedPods({ model }: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
+  const selector = selectorAt(object, 'spec', 'selector')
+  return selector === null ? [] : [...model.graph.select(ref.namespace, selector)].filter(isActivePod)
+}
+
+/** The evictions that do not succeed at once, by Pod ID. `cluster` still has the Pods. */
+export function findHeldEvictions(
+  cluster: ClusterSide,
+  evictions: readonly ObjectChange[],
+): ReadonlyMap<string, HeldEviction> {
+  const { graph } = cluster.model
+  const held = new Map<string, HeldEviction>()
+  const pods = evictions.flatMap(change => graph.get(cluster.linkTo(changedObject(change)).id) ?? [])
+  for (const [namespace, group] of Map.groupBy(pods, pod => pod.namespace)) {
+    const all = listPdbs(cluster, namespace).map(pdb =>
+      graph.isPlanned(cluster.linkTo(pdb.object).id) || pdb.object.status === undefined
+        ? withDerivedStatus(cluster, pdb, false)
+        : pdb,
+    )
+    const counts = new Map<Target, number>()
+    for (const pod of group) {
+      const verdict = evaluateEviction(toPodOutline(pod), { all, pendingPods: [], listError: null })
+      const pdb = verdict.type === 'allowed' ? verdict.pdb : verdict.pdbs[0]
+      if (!pdb) continue
+      const count = (counts.get(pdb) ?? 0) + 1
+      counts.set(pdb, count)
+      if (verdict.type !== 'allowed') held.set(pod.id, { pdb, denial: verdict.text })
+      else if (count > getDisruptionsAllowed(pdb)) held.set(pod.id, { pdb, denial: null })
+    }
+  }
+  return held
+}
+
+export function toBudgetOutcome(cluster: ClusterSide, pdb: Target, detail: string): readonly Outcome[] {
+  const resource = cluster.find(cluster.linkTo(pdb.object))
+  if (resource === undefined) return []
+  const explanation = createExplanation('disruptionBudget', resource, {
+    title: `${labelOf(resource)} blocks evictions`,
+    detail,
+  })
+  return [{ type: 'other', resource, status: 'Blocks node drains', explain: () => explanation }]
+}
+
+/** The PDBs that would deny an eviction even if all their Pods were ready. */
+export function findUnsatisfiableBudgets(cluster: ClusterSide, namespace: string): readonly Outcome[] {
+  const all = listPdbs(cluster, namespace).map(pdb => withDerivedStatus(cluster, pdb, true))
+  return all.flatMap(pdb => {
+    const pod = findProtectedPods(cluster, pdb).find(
+      item => isServingPod(item) && item.owners[0]?.kind.kind !== 'DaemonSet',
+    )
+    const verdict = pod && evaluateEviction(toPodOutline(pod), { all, pendingPods: [], listError: null })
+    return verdict?.type === 'unsatisfiable' ? toBudgetOutcome(cluster, pdb, verdict.text) : []
+  })
+}

@@ -1,0 +1,130 @@
+import { listProblems } from '#main/cluster/diagnosis/index.ts'
+import { type GraphResource, linkByName, namespaceKind } from '#main/cluster/model/index.ts'
+import type { Steps } from '#shared/async/index.ts'
+import type { Forecast } from '#shared/ipc/forecast.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
+import { findUnsatisfiableBudgets } from './budgets.ts'
+import { Capacity } from './capacity.ts'
+import { ClusterSide, changedObject } from './clusterSide.ts'
+import { findEndedFailures, findNewFailures, findSettledOutcomes, withDeadlock } from './compare.ts'
+import { ForecastContext, type ForecastInput, notPredicted, type WithGaps } from './context.ts'
+import { findOrphanedFinalizers, findProtectedStorage } from './finalizers.ts'
+import { compareLinks } from './links.ts'
+import { addNotes } from './notes.ts'
+import { withOrigin } from './origin.ts'
+import { type Comparison, type Outcome, observedCodes, toBreaks } from './outcomes.ts'
+import { findUnrecoverable, listPodWebhookServices } from './recovery.ts'
+import { findWorkloadRisks } from './risks.ts'
+import { type Settlement, settle } from './settle.ts'
+import { findFrozenServices } from './traffic.ts'
+import { isControllerKind } from './workloads.ts'
+
+/** Compares the problems that the cluster would have after the changes with those that it has now. */
+export function* forecastChange(
+  input: ForecastInput,
+  changes: readonly ObjectChange[],
+): Steps<WithGaps<Forecast>> {
+  const context = new ForecastContext(input, changes)
+  const before = new ClusterSide(context)
+  const settlement = yield* settle(before, changes, { side: 'after', readsSecrets: true })
+  const { after } = settlement
+  const oldFailures = yield* before.findFailures()
+  const failures = yield* after.findFailures()
+  const links = yield* compareLinks(settlement)
+  const workloads = yield* compareWorkloads(settlement)
+  const finalizers = Object.groupBy(findOrphanedFinalizers(settlement), ({ resource }) =>
+    isDeleted(after, resource) ? 'now' : 'later',
+  )
+  const now = [
+    ...findSettledOutcomes(settlement),
+    ...links.broken,
+    ...findProtectedStorage(settlement),
+    ...(finalizers.now ?? []),
+  ]
+  const later = [
+    ...workloads.broken,
+    ...findFrozenServices(settlement),
+    ...compareBudgets(settlement),
+    ...(finalizers.later ?? []),
+  ]
+  const breaks = [
+    ...(yield* toBreaks(after, 'now', now, findNewFailures(oldFailures, failures))),
+    ...(yield* toBreaks(after, 'later', yield* compareRecovery(settlement))),
+    ...(yield* toBreaks(after, 'later', later)),
+  ]
+  const repaired = [...links.repaired, ...workloads.repaired].filter(
+    ({ id }) => !now.some(({ resource }) => resource.id === id),
+  )
+  const { problems } = yield* listProblems(
+    before.diagnose(findEndedFailures(oldFailures, failures)),
+    repaired,
+    true,
+  )
+  addNotes(settlement)
+  return {
+    breaks: breaks.map(problem => withOrigin(withDeadlock(problem, settlement), settlement)),
+    resolves: problems.filter(({ code }) => !observedCodes.has(code)),
+    notes: context.notes,
+    notPredicted,
+    gaps: [...context.gaps],
+  }
+}
+
+function isDeleted({ model }: ClusterSide, { id, namespace, symptom }: GraphResource): boolean {
+  return (
+    symptom?.type === 'deleting' ||
+    [id, linkByName(model, namespaceKind, '', namespace).id].some(item => model.graph.isDeleted(item))
+  )
+}
+
+function* compareWorkloads({ before, after, workloadIds, blockers }: Settlement): Steps<Comparison> {
+  const current = new Capacity(before)
+  const planned = new Capacity(after)
+  const diagnosis = before.diagnose()
+  const keyOf = ({ type, explain }: Outcome): string => `${type}|${explain(diagnosis)?.cause.id}`
+  const blocksPods = ({ type }: Outcome): boolean => type !== 'deploy'
+  const broken: Outcome[] = []
+  const repaired: GraphResource[] = []
+  for (const id of [...workloadIds].sort()) {
+    if (blockers.has(id) || after.model.graph.get(id) === undefined) continue
+    const risks = yield* findWorkloadRisks(planned, id)
+    const old = before.model.graph.get(id)
+    const cause = old && diagnosis.causeOf(old)
+    const oldRisks = risks.length > 0 || cause ? yield* findWorkloadRisks(current, id) : []
+    broken.push(...risks.filter(risk => !oldRisks.some(item => keyOf(item) === keyOf(risk))))
+    if (old && cause && oldRisks.some(blocksPods) && !risks.some(blocksPods)) repaired.push(old)
+  }
+  return { broken, repaired }
+}
+
+function withoutExisting(outcomes: readonly Outcome[], existing: readonly Outcome[]): readonly Outcome[] {
+  return outcomes.filter(({ resource }) => !existing.some(item => item.resource.id === resource.id))
+}
+
+function compareBudgets({ before, after, blockers }: Settlement): readonly Outcome[] {
+  // A budget that lacks Pods only because they cannot start is not a problem of its own.
+  const blocked = new Set([...blockers.keys()].map(id => after.model.graph.get(id)?.namespace))
+  const links = before.context.changes.map(change => before.linkTo(changedObject(change)))
+  const namespaces = new Set(
+    links
+      .filter(({ kind }) => isControllerKind(kind) || kind.group === 'policy')
+      .map(({ namespace }) => namespace),
+  )
+  return [...namespaces]
+    .filter(name => !blocked.has(name))
+    .flatMap(name =>
+      withoutExisting(findUnsatisfiableBudgets(after, name), findUnsatisfiableBudgets(before, name)),
+    )
+}
+
+function* compareRecovery({ before, after, services }: Settlement): Steps<readonly Outcome[]> {
+  const changedKinds = before.context.changes.map(change => changedObject(change).kind)
+  const changesMatching = changedKinds.some(
+    kind => kind === 'Namespace' || kind.endsWith('WebhookConfiguration'),
+  )
+  const changesBackend =
+    changedKinds.some(kind => kind !== 'Pod' && kind !== 'Node') &&
+    listPodWebhookServices(after).some(({ id }) => services.some(service => service.id === id))
+  const outcomes = changesMatching || changesBackend ? yield* findUnrecoverable(after) : []
+  return outcomes.length === 0 ? [] : withoutExisting(outcomes, yield* findUnrecoverable(before))
+}

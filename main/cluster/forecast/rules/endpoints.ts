@@ -1,0 +1,122 @@
+/** Derives the endpoints of Services from their selectors. Source: k8s.io/endpointslice. */
+
+import { endpointSliceKind, type GraphResource } from '#main/cluster/model/index.ts'
+import { findServiceSlices, kinds, podPorts } from '#shared/kinds/index.ts'
+import {
+  at,
+  isEqual,
+  type KubeObject,
+  type LabelSelector,
+  listAt,
+  matchesLabels,
+  textAt,
+} from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
+import { type ClusterSide, changedObject } from './clusterSide.ts'
+import { isServingPod } from './workloads.ts'
+
+export interface PortEndpoints {
+  readonly port: unknown
+  /** The ready Pods behind the port. */
+  readonly pods: readonly GraphResource[]
+}
+
+export function selectorOfService({ links }: GraphResource): LabelSelector | null {
+  return links.find(({ selector }) => selector !== null)?.selector ?? null
+}
+
+/** The Pods and workloads that the Service selects. */
+export function findSelected({ model }: ClusterSide, service: GraphResource): readonly GraphResource[] {
+  const selector = selectorOfService(service)
+  return selector === null ? [] : [...model.graph.select(service.namespace, selector)]
+}
+
+/** The container port that receives the traffic. Undefined if the Pod has no port of that name and protocol. */
+export function resolveTarget(port: unknown, { pod }: GraphResource): number | undefined {
+  const target = at(port, 'targetPort') || at(port, 'port')
+  if (typeof target !== 'string') return Number(target)
+  return podPorts(pod?.spec).find(
+    ({ name, protocol }) => name === target && protocol === (textAt(port, 'protocol') || 'TCP'),
+  )?.number
+}
+
+export function findEndpoints(
+  cluster: ClusterSide,
+  service: GraphResource | undefined,
+): readonly PortEndpoints[] {
+  if (service === undefined) return []
+  const pods = findSelected(cluster, service).filter(isServingPod)
+  const ports = listAt(service.networkSpec, 'ports')
+  // A headless Service needs no ports.
+  if (ports.length === 0) return [{ port: {}, pods }]
+  return ports.map(port => ({ port, pods: pods.filter(pod => resolveTarget(port, pod) !== undefined) }))
+}
+
+/** The Services that are changed, or that select a changed Pod or workload on either side. */
+export function findTouchedServices(
+  before: ClusterSide,
+  after: ClusterSide,
+  changes: readonly ObjectChange[],
+): readonly GraphResource[] {
+  const ids = new Set(changes.map(change => after.linkTo(changedObject(change)).id))
+  const resources = [...ids].flatMap(id => [before, after].flatMap(({ model }) => model.graph.get(id) ?? []))
+  const byNamespace = Map.groupBy(
+    resources.filter(({ podLabels, kind }) => podLabels !== null || kind.key === '/Service'),
+    ({ namespace }) => namespace,
+  )
+  return [...byNamespace].flatMap(([namespace, changed]) =>
+    after.resources(kinds.service, namespace).filter(service => {
+      const selector = selectorOfService(service)
+      return (
+        ids.has(service.id) ||
+        (selector !== null &&
+          changed.some(({ podLabels }) => podLabels !== null && matchesLabels(selector, podLabels)))
+      )
+    }),
+  )
+}
+
+/** Replaces the EndpointSlices of each Service with a port that gains its first endpoint or loses its last. */
+export function deriveSlices(
+  before: ClusterSide,
+  after: ClusterSide,
+  services: readonly GraphResource[],
+): readonly ObjectChange[] {
+  const listServed = (ports: readonly PortEndpoints[]): readonly unknown[] =>
+    ports.filter(({ pods }) => pods.length > 0).map(({ port }) => port)
+  return services.flatMap((service): readonly ObjectChange[] => {
+    const ports = findEndpoints(after, service)
+    const oldPorts = findEndpoints(before, before.model.graph.get(service.id))
+    if (selectorOfService(service) === null || isEqual(listServed(ports), listServed(oldPorts))) return []
+    const stored = findServiceSlices({ ...service, ...service.kind }, [
+      ...after.objects(endpointSliceKind, service.namespace).values(),
+    ])
+    return [
+      ...stored.map(slice => ({ before: slice, after: null })),
+      { before: null, after: createSlice(service, ports) },
+    ]
+  })
+}
+
+function createSlice({ namespace, name }: GraphResource, ports: readonly PortEndpoints[]): KubeObject {
+  return {
+    apiVersion: 'discovery.k8s.io/v1',
+    kind: 'EndpointSlice',
+    metadata: { namespace, name: `${name}-next`, labels: { 'kubernetes.io/service-name': name } },
+    addressType: 'IPv4',
+    ports: ports.flatMap(({ port, pods: [pod] }) =>
+      pod === undefined
+        ? []
+        : {
+            name: textAt(port, 'name'),
+            protocol: textAt(port, 'protocol') || 'TCP',
+            port: resolveTarget(port, pod),
+          },
+    ),
+    endpoints: [...new Set(ports.flatMap(({ pods }) => pods))].map(pod => ({
+      addresses: [],
+      conditions: { ready: true },
+      targetRef: { kind: 'Pod', namespace, name: pod.name },
+    })),
+  }
+}

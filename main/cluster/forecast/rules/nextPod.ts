@@ -1,0 +1,125 @@
+import {
+  createExplanation,
+  type Explanation,
+  explainCreateFailure,
+  stripErrorPrefix,
+} from '#main/cluster/diagnosis/index.ts'
+import { byId, podKind } from '#main/cluster/model/index.ts'
+import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
+import type { LinkedObject } from '#shared/kinds/index.ts'
+import { type KubeObject, objectOf } from '#shared/kube/index.ts'
+import { createPodOwner } from '#shared/policy/audit/nextPod.ts'
+import type { AdmissionAnswer, AdmissionQuestion } from './admission.ts'
+import type { Capacity } from './capacity.ts'
+import type { ClusterSide } from './clusterSide.ts'
+import { findQuotaDenial } from './quotas.ts'
+import { findMissingReference } from './references.ts'
+import { isActivePod, type Workload } from './workloads.ts'
+
+/** The Pod that a workload's controller would create next. */
+export interface NextPod extends Pick<AdmissionAnswer, 'webhooks' | 'unknownMutators' | 'replicaSetMutator'> {
+  readonly pod: KubeObject
+  /** Why no such Pod can start, however much room there is. */
+  readonly blocker: Explanation | null
+}
+
+function ask(
+  { context, side }: ClusterSide,
+  type: AdmissionQuestion['type'],
+  { object, resource }: Workload,
+): AdmissionAnswer | undefined {
+  const stored = context.input.model.graph
+  // The stored Pods are still a sample if the plan removes them.
+  const sample = [...stored.dependentsOf(resource.id)]
+    .flatMap(child => (child.kind === podKind ? child : stored.childrenOf(child)))
+    .filter(isActivePod)
+    .sort((a, b) => b.created - a.created || byId(a, b))[0]
+  const answer = context.input.admission.admit({
+    type,
+    side,
+    workload: object,
+    samplePod: sample?.name ?? null,
+  })
+  for (const gap of answer?.gaps ?? []) context.gaps.add(gap)
+  return answer
+}
+
+/** The next Pod before admission. */
+export function toTemplatePod({ object, resource }: Workload): KubeObject {
+  return (createPodRequest(objectOf(object), resource.namespace)?.object ?? object) as KubeObject
+}
+
+/** @param readsSecrets whether to load Secrets to check their keys */
+export function checkNextPod(cluster: ClusterSide, workload: Workload, readsSecrets: boolean): NextPod {
+  const answer = workload.resource.kind === podKind ? undefined : ask(cluster, 'pod', workload)
+  const {
+    denial = null,
+    deniedBy = null,
+    webhooks = [],
+    unknownMutators = [],
+    replicaSetMutator = null,
+  } = answer ?? {}
+  const pod = answer?.pod ?? toTemplatePod(workload)
+  const missing = findMissingReference(cluster, pod, readsSecrets)
+  const blocker = denial === null ? missing : explainPodDenial(cluster, workload, denial, deniedBy)
+  return { pod, blocker, webhooks, unknownMutators, replicaSetMutator }
+}
+
+export function explainPodDenial(
+  cluster: ClusterSide,
+  { resource }: Workload,
+  message: string,
+  deniedBy: LinkedObject | null = null,
+): Explanation {
+  const explanation = explainCreateFailure(resource, { message, since: 0 }, cluster.diagnose())
+  const isVague = ['create', 'webhook'].includes(explanation.cause.code)
+  return deniedBy !== null && isVague ? explainDeniedBy(deniedBy, 'new Pods', message) : explanation
+}
+
+function explainDeniedBy(rule: LinkedObject, requests: string, message: string): Explanation {
+  return createExplanation(rule.kind === 'LimitRange' ? 'limitRange' : 'policy', rule, {
+    title: `${rule.kind} ${rule.name} denies ${requests}`,
+    detail: stripErrorPrefix(message),
+  })
+}
+
+/** Why the workload cannot be rolled out again as it is. */
+export function findDeployBlocker(cluster: ClusterSide, workload: Workload): Explanation | null {
+  if (['Job', 'ReplicaSet'].includes(workload.object.kind)) return null
+  const { denial = null, deniedBy = null } = ask(cluster, 'deploy', workload) ?? {}
+  if (denial === null) return null
+  return deniedBy === null
+    ? createExplanation('policy', workload.resource, {
+        title: 'The API server denies the update',
+        detail: denial,
+      })
+    : explainDeniedBy(deniedBy, 'the update', denial)
+}
+
+/** Why the ReplicaSet or Job for a new revision would not work. */
+export function findRevisionBlocker(
+  capacity: Capacity,
+  workload: Workload,
+  { replicaSetMutator }: NextPod,
+): Explanation | null {
+  const { cluster } = capacity
+  const [owner] = createPodOwner(workload.object)
+  const denial = owner && findQuotaDenial(capacity, owner, [])
+  if (denial) return explainPodDenial(cluster, workload, denial)
+  if (replicaSetMutator === null) return null
+  const { object, isCertain } = replicaSetMutator
+  if (isCertain)
+    return createExplanation('mutationLoop', object, {
+      title: `${object.kind} ${object.name} changes the Pod template of new ReplicaSets`,
+      detail:
+        'The Deployment controller does not recognize the changed ReplicaSet, and creates new ones endlessly. Mutate only Pods.',
+    })
+  cluster.context.addNote({
+    code: 'mutation',
+    object,
+    title: `${object.kind} ${object.name} can mutate ReplicaSets`,
+    detail:
+      'If the webhook changes their Pod template, Deployments create ReplicaSets endlessly. Mutate only Pods.',
+  })
+  return null
+}

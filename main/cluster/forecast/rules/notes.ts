@@ -1,0 +1,130 @@
+/** Effects of a change that are worth knowing, but are not failures. */
+
+import { createLink, internKind, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
+import type { ForecastNote } from '#shared/ipc/forecast.ts'
+import { mainOwner, referencesOf } from '#shared/kinds/index.ts'
+import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
+import { changedObject, hasFieldChanged } from './clusterSide.ts'
+import { findSelected } from './endpoints.ts'
+import { dataOf } from './references.ts'
+import type { Settlement } from './settle.ts'
+import { findLoss } from './traffic.ts'
+import { findController, isServingPod, labelOf } from './workloads.ts'
+
+const autoscalerKind = internKind({ group: 'autoscaling', kind: 'HorizontalPodAutoscaler' })
+
+export function addNotes(settlement: Settlement): void {
+  const { context } = settlement.before
+  const notes = [
+    ...findRestarts(settlement),
+    ...findInterruptions(settlement),
+    ...context.changes.flatMap(change => [
+      ...findReverts(settlement, change),
+      ...findLostClients(settlement, change),
+    ]),
+  ]
+  for (const note of notes) context.addNote(note)
+}
+
+function findRestarts({ after, rollouts }: Settlement): readonly ForecastNote[] {
+  const restarted = new Set(
+    rollouts
+      .filter(({ outdated, strategy }) => outdated.length === strategy.members.length)
+      .map(({ workload }) => workload.resource.id),
+  )
+  return after.context.changes.flatMap(change => {
+    const link = after.linkTo(changedObject(change))
+    if (change.after === null || !['/ConfigMap', '/Secret'].includes(link.kind.key)) return []
+    const oldData = dataOf(change.before)
+    const data = dataOf(change.after)
+    const changedKeys = Object.keys({ ...oldData, ...data }).filter(key => oldData[key] !== data[key])
+    const pods = [...after.model.graph.referrersOf(link)].filter(
+      ({ pod, links }) =>
+        pod?.phase === 'Running' && links.some(({ id, isReadAtStart }) => id === link.id && isReadAtStart),
+    )
+    const users = new Set(pods.map(pod => findController(after, pod) ?? pod))
+    return [...users]
+      .filter(({ id }) => !restarted.has(id))
+      .flatMap((user): ForecastNote | [] => {
+        const object = after.readNamed(user)
+        const references = (object ? referencesOf(object) : []).filter(
+          item => createLink(after.model, item).id === link.id,
+        )
+        // A restart would not bring such a Pod back.
+        if (
+          references.some(
+            ({ keys, isOptional }) => !isOptional && keys?.some(key => !Object.hasOwn(data, key)),
+          )
+        )
+          return []
+        const keys = changedKeys.filter(
+          key =>
+            references.length === 0 ||
+            references.some(item => item.isReadAtStart && (item.keys?.includes(key) ?? true)),
+        )
+        if (keys.length === 0) return []
+        return {
+          code: 'restart',
+          object: toLinkedObject(user),
+          title: `${labelOf(user)} needs a restart`,
+          detail: `Its containers read ${formatNameList(keys)} from ${labelOf(link)} only when they start.`,
+        }
+      })
+  })
+}
+
+function findInterruptions({ before, during, after, services }: Settlement): readonly ForecastNote[] {
+  return services
+    .filter(
+      service => findLoss(before, during, service) !== null && findLoss(before, after, service) === null,
+    )
+    .map(service => ({
+      code: 'interruption',
+      object: toLinkedObject(service),
+      title: `Service ${service.name} is interrupted`,
+      detail: 'It has no endpoints until a new Pod is ready.',
+    }))
+}
+
+function findLostClients({ before, after }: Settlement, change: ObjectChange): readonly ForecastNote[] {
+  const service = change.before && before.model.graph.get(before.linkTo(change.before).id)
+  if (service?.kind.key !== '/Service' || !findSelected(after, service).some(isServingPod)) return []
+  const listPorts = (object: KubeObject | null): readonly string[] =>
+    listAt(object, 'spec', 'ports').map(port => `${at(port, 'port')}/${textAt(port, 'protocol') || 'TCP'}`)
+  const removed = listPorts(change.before).filter(port => !listPorts(change.after).includes(port))
+  if (removed.length === 0) return []
+  return [
+    {
+      code: 'interruption',
+      object: toLinkedObject(service),
+      title: `Service ${service.name} stops serving ${formatNameList(removed)}`,
+      detail: 'Clients that still connect there will fail. Gatehouse cannot see which Pods do.',
+    },
+  ]
+}
+
+function findReverts({ after }: Settlement, change: ObjectChange): readonly ForecastNote[] {
+  const resource = change.before && change.after && after.model.graph.get(after.linkTo(change.after).id)
+  if (!resource || resource.kind === podKind) return []
+  const object = toLinkedObject(resource)
+  const owner = mainOwner(changedObject(change))
+  if (owner?.isController && (hasFieldChanged(change, 'spec') || hasFieldChanged(change, 'data')))
+    return [
+      {
+        code: 'revert',
+        object,
+        title: `${owner.kind.kind} ${owner.name} may revert the change`,
+        detail: `It controls ${labelOf(resource)}. Change the owner instead.`,
+      },
+    ]
+  // An autoscaler leaves a workload with zero replicas alone.
+  if (!hasFieldChanged(change, 'spec', 'replicas') || at(change.after, 'spec', 'replicas') === 0) return []
+  return after.model.findReferrers(resource, autoscalerKind).resources.map(autoscaler => ({
+    code: 'revert',
+    object,
+    title: `${labelOf(autoscaler)} overrides the replica count`,
+    detail: 'Change its minReplicas and maxReplicas instead.',
+  }))
+}

@@ -1,0 +1,181 @@
+import {
+  type Explanation,
+  idOfObject,
+  listProblems,
+  type RuleContext,
+} from '#main/cluster/diagnosis/index.ts'
+import { type GraphResource, toLinkedObject } from '#main/cluster/model/index.ts'
+import type { Steps } from '#shared/async/index.ts'
+import type { Break, BreakStep } from '#shared/ipc/forecast.ts'
+import type { ClusterProblem } from '#shared/ipc/index.ts'
+import type { Failure } from '#shared/kinds/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+import type { ClusterSide } from './clusterSide.ts'
+import { isControllerKind, labelOf } from './workloads.ts'
+
+/** What is predicted for one object. The diagnosis groups outcomes by their root cause. */
+export interface Outcome {
+  readonly type: 'rollout' | 'replace' | 'run' | 'deploy' | 'endpoints' | 'route' | 'other'
+  readonly resource: GraphResource
+  /** A few words for the object's card, such as `2 endpoints → 0`. */
+  readonly status: string
+  explain(context: RuleContext): Explanation | null
+}
+
+export interface Comparison {
+  readonly broken: readonly Outcome[]
+  /** As they are before the change. */
+  readonly repaired: readonly GraphResource[]
+}
+
+/** Causes that only a running Pod or a controller can show. A forecast neither predicts nor resolves them. */
+export const observedCodes: ReadonlySet<string> = new Set([
+  'image',
+  'memory',
+  'crash',
+  'probe',
+  'start',
+  'pod',
+  'status',
+  'node',
+  'retry',
+  'finalizer',
+  'endpoints',
+])
+
+/** In order of precedence. */
+const titles: readonly (readonly [Outcome['type'], (subject: string, isPlural: boolean) => string])[] = [
+  ['endpoints', subject => `${subject} would have no endpoints`],
+  ['rollout', subject => `${subject} could not start new Pods`],
+  [
+    'replace',
+    (subject, isPlural) =>
+      isPlural ? `${subject} could not replace their Pods` : `${subject} could not replace its Pods`,
+  ],
+  ['run', subject => `${subject} could not run`],
+  ['deploy', subject => `${subject} could not be deployed again`],
+]
+const stepOrder: readonly Outcome['type'][] = [
+  'rollout',
+  'replace',
+  'run',
+  'deploy',
+  'other',
+  'endpoints',
+  'route',
+]
+const failureStatuses: Readonly<Record<string, string>> = {
+  webhook: 'Fails every call',
+  conversion: 'Conversion fails',
+  apiService: 'Unavailable',
+}
+
+/** Groups outcomes and failures into problems, each with the steps from its cause to its effect. */
+export function* toBreaks(
+  cluster: ClusterSide,
+  when: Break['when'],
+  outcomes: readonly Outcome[],
+  failures: readonly Failure[] = [],
+): Steps<readonly Break[]> {
+  const outcomeById = new Map(outcomes.toReversed().map(outcome => [outcome.resource.id, outcome]))
+  const diagnosis = cluster.diagnose(failures, (resource, context) => {
+    const outcome = outcomeById.get(resource.id)
+    if (outcome !== undefined) return outcome.explain(context)
+    // The next Pod has already answered for a workload.
+    return isControllerKind(resource.kind) ? null : undefined
+  })
+  const unique = [...outcomeById.values()].reverse()
+  const { problems } = yield* listProblems(
+    diagnosis,
+    unique.map(({ resource }) => resource),
+    true,
+  )
+  const byCause = Map.groupBy(unique, ({ resource }) => diagnosis.causeOf(resource)?.id)
+  return problems.map(problem => {
+    const members = byCause.get(problem.id) ?? []
+    const failure = diagnosis.rootCauses.outages.get(problem.id)?.failures[0]
+    const affected = [
+      ...new Map(
+        [...problem.affected, ...members.map(({ resource }) => toLinkedObject(resource))].map(item => [
+          idOfObject(item),
+          item,
+        ]),
+      ).values(),
+    ]
+    const steps = listSteps(problem, members, failure)
+    return {
+      ...problem,
+      ...(failure === undefined && describeEffect(problem, members)),
+      chain: failure === undefined ? steps.map(({ object }) => object).reverse() : problem.chain,
+      affected,
+      affectedCount: affected.length,
+      since: 0,
+      when,
+      origin: null,
+      steps,
+    }
+  })
+}
+
+/** A forecast leads with the effect, because the user already knows what they changed. */
+function describeEffect(
+  { title, detail }: ClusterProblem,
+  outcomes: readonly Outcome[],
+): Pick<Break, 'title' | 'detail'> {
+  for (const [type, format] of titles) {
+    const resources = outcomes
+      .filter(outcome => outcome.type === type || (type === 'replace' && outcome.type === 'run'))
+      .map(({ resource }) => resource)
+    const [first] = resources
+    if (first === undefined || !outcomes.some(outcome => outcome.type === type)) continue
+    const noun = resources.every(({ kind }) => kind === first.kind) ? first.kind.kind : 'workload'
+    const namespaces = new Set(resources.map(({ namespace }) => namespace))
+    const subject =
+      resources.length === 1
+        ? labelOf(first)
+        : `${pluralize(resources.length, noun)} in ${namespaces.size === 1 ? first.namespace : pluralize(namespaces.size, 'namespace')}`
+    return { title: format(subject, resources.length > 1), detail: `${title}.\n${detail}`.trim() }
+  }
+  return { title, detail }
+}
+
+/** One object stands for each type of outcome. `affected` has the others. */
+function listSteps(
+  { responsibleObject, code, chain }: ClusterProblem,
+  outcomes: readonly Outcome[],
+  failure: Failure | undefined,
+): readonly BreakStep[] {
+  const chainIds = new Set(chain.map(idOfObject))
+  const steps = stepOrder.flatMap((type): BreakStep | [] => {
+    const members = outcomes.filter(outcome => outcome.type === type)
+    const outcome = members.find(({ resource }) => chainIds.has(resource.id)) ?? members[0]
+    return outcome === undefined ? [] : { object: toLinkedObject(outcome.resource), status: outcome.status }
+  })
+  if (failure !== undefined)
+    steps.push({
+      object: failure.responsibleObject,
+      status: failureStatuses[failure.code] ?? 'Cannot be evaluated',
+    })
+  if (steps.some(({ object }) => idOfObject(object) === idOfObject(responsibleObject))) return steps
+  return [
+    {
+      object: responsibleObject,
+      status: causeStatuses[code] ?? (responsibleObject.ref === null ? 'Not found' : 'Cause'),
+    },
+    ...steps,
+  ]
+}
+
+const causeStatuses: Readonly<Record<string, string>> = {
+  key: 'Key not found',
+  quota: 'Denies new Pods',
+  limitRange: 'Denies new Pods',
+  podSecurity: 'Denies new Pods',
+  policy: 'Denies requests',
+  scaledToZero: 'Scaled to 0',
+  networkPolicy: 'Blocks traffic',
+  volume: 'Unavailable',
+  mutationLoop: 'Mutates ReplicaSets',
+  stopped: 'No ready Pod',
+  webhookRecovery: 'Blocks new Pods while down',
+}

@@ -1,0 +1,51 @@
+import { byId } from '#main/cluster/model/index.ts'
+import type { Steps } from '#shared/async/index.ts'
+import type { Risks } from '#shared/ipc/forecast.ts'
+import { Capacity } from './capacity.ts'
+import { ClusterSide } from './clusterSide.ts'
+import { ForecastContext, type ForecastInput, notPredicted } from './context.ts'
+import { findDeployBlocker } from './nextPod.ts'
+import { type Outcome, observedCodes, toBreaks } from './outcomes.ts'
+import { findUnrecoverable } from './recovery.ts'
+import { findReplacementBlocker } from './rollout.ts'
+import { listWorkloads, readWorkload } from './workloads.ts'
+
+/** What would fail at a workload's next Pod replacement or deploy. */
+export function* findWorkloadRisks(capacity: Capacity, id: string): Steps<readonly Outcome[]> {
+  yield
+  const workload = readWorkload(capacity.cluster, id)
+  if (workload === undefined) return []
+  const { resource } = workload
+  const replacement = yield* findReplacementBlocker(capacity, workload)
+  const deploy = findDeployBlocker(capacity.cluster, workload)
+  const outcomes: Outcome[] = []
+  if (replacement !== null)
+    outcomes.push({
+      type: resource.kind.kind === 'CronJob' ? 'run' : 'replace',
+      resource,
+      status: 'New Pods cannot start',
+      explain: () => replacement,
+    })
+  if (deploy !== null)
+    outcomes.push({ type: 'deploy', resource, status: 'Updates are denied', explain: () => deploy })
+  return outcomes
+}
+
+export function* forecastRisks(input: ForecastInput): Steps<Omit<Risks, 'complete'>> {
+  const context = new ForecastContext(input)
+  const cluster = new ClusterSide(context)
+  const capacity = new Capacity(cluster)
+  const diagnosis = cluster.diagnose()
+  const outcomes: Outcome[] = []
+  for (const resource of listWorkloads(cluster, '').toSorted(byId))
+    for (const outcome of yield* findWorkloadRisks(capacity, resource.id)) {
+      const cause = diagnosis.causeOf(resource)
+      const isListed = outcome.type !== 'deploy' && cause !== null && !observedCodes.has(cause.code)
+      if (!isListed) outcomes.push(outcome)
+    }
+  const risks = [
+    ...(yield* toBreaks(cluster, 'later', yield* findUnrecoverable(cluster))),
+    ...(yield* toBreaks(cluster, 'later', outcomes)),
+  ]
+  return { risks, notPredicted: [...notPredicted, 'keys in Secrets'], gaps: [...context.gaps] }
+}

@@ -1,0 +1,150 @@
+/** Finds the Services and routes that stop receiving traffic. */
+
+import { createExplanation, explainService } from '#main/cluster/diagnosis/index.ts'
+import { type GraphResource, isRoute } from '#main/cluster/model/index.ts'
+import { namespaceOf, podPorts, routeKinds } from '#shared/kinds/index.ts'
+import { at, listAt } from '#shared/kube/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+import type { ClusterSide } from './clusterSide.ts'
+import {
+  findEndpoints,
+  findSelected,
+  type PortEndpoints,
+  resolveTarget,
+  selectorOfService,
+} from './endpoints.ts'
+import type { Outcome } from './outcomes.ts'
+import type { Settlement } from './settle.ts'
+import { isServingPod } from './workloads.ts'
+
+/** Gateway API routes can refer to Services in other namespaces. */
+export function findRoutes(
+  cluster: ClusterSide,
+  service: Pick<GraphResource, 'id' | 'namespace'>,
+): readonly GraphResource[] {
+  for (const kind of routeKinds) cluster.resources(kind, kind.kind === 'Ingress' ? service.namespace : '')
+  return [...cluster.model.graph.referrersOf(service)].filter(({ kind }) => isRoute(kind))
+}
+
+export function findTrafficLosses(
+  before: ClusterSide,
+  after: ClusterSide,
+  services: readonly GraphResource[],
+): readonly Outcome[] {
+  return services.flatMap(service => {
+    const outcome = findLoss(before, after, service)
+    if (outcome === null) return []
+    const routes = findRoutes(after, service).filter(route =>
+      listAt(route.networkSpec, 'backends').some(
+        backend => at(backend, 'name') === service.name && usesPort(backend, outcome.ports),
+      ),
+    )
+    return [
+      outcome,
+      ...routes.map(
+        (resource): Outcome => ({
+          type: 'route',
+          resource,
+          status: 'Requests fail',
+          explain: ({ explain }) => explain(service),
+        }),
+      ),
+    ]
+  })
+}
+
+function usesPort(backend: unknown, ports: readonly PortEndpoints[]): boolean {
+  const wanted = at(backend, 'port', 'number') ?? at(backend, 'port', 'name') ?? at(backend, 'port')
+  return ports.some(({ port }) => at(port, 'port') === wanted || at(port, 'name') === wanted)
+}
+
+export function findLoss(
+  before: ClusterSide,
+  after: ClusterSide,
+  service: GraphResource,
+): (Outcome & { readonly ports: readonly PortEndpoints[] }) | null {
+  const served = findEndpoints(before, before.model.graph.get(service.id)).filter(
+    ({ pods }) => pods.length > 0,
+  )
+  if (served[0] === undefined || selectorOfService(service) === null) return null
+  const ports = findEndpoints(after, service)
+  const status = `${pluralize(served[0].pods.length, 'endpoint')} → 0`
+  if (!findSelected(after, service).some(isServingPod)) {
+    const fallback = createExplanation('endpoints', service, {
+      title: `No ready Pod matches the selector of Service ${service.name}`,
+    })
+    return {
+      type: 'endpoints',
+      resource: service,
+      status,
+      ports,
+      explain: context => explainService(service, context) ?? fallback,
+    }
+  }
+  for (const endpoints of ports) {
+    const { port, pods } = endpoints
+    const old = served.find(
+      item => ports.length === 1 || ['name', 'port'].some(field => at(item.port, field) === at(port, field)),
+    )
+    if (old === undefined || (pods.length > 0 && !missesDeclaredPort(old, endpoints))) continue
+    const target = at(port, 'targetPort') || at(port, 'port')
+    const explanation = createExplanation('targetPort', service, {
+      title: `targetPort ${target} of Service ${service.name} is not a port of its Pods`,
+      detail:
+        pods.length === 0
+          ? `Port ${at(port, 'port')} would have no endpoints. Correct targetPort or the container port.`
+          : `Connections fail unless the Pods listen on port ${target} without declaring it. Correct targetPort or the container port.`,
+    })
+    return {
+      type: 'other',
+      resource: service,
+      status: pods.length === 0 ? status : 'Wrong target port',
+      ports: [endpoints],
+      explain: () => explanation,
+    }
+  }
+  return null
+}
+
+/** Declaring ports is optional, so this needs a target that matched a declaration until one of the two moved. */
+function missesDeclaredPort(old: PortEndpoints, current: PortEndpoints): boolean {
+  const listDeclared = ({ pods }: PortEndpoints): readonly (number | undefined)[] =>
+    pods.flatMap(({ pod }) => podPorts(pod?.spec).map(({ number }) => number))
+  const targetOf = ({ port, pods: [pod] }: PortEndpoints): number | undefined =>
+    pod && resolveTarget(port, pod)
+  const oldDeclared = listDeclared(old)
+  const declared = listDeclared(current)
+  if (!oldDeclared.includes(targetOf(old)) || declared.length === 0 || declared.includes(targetOf(current)))
+    return false
+  return targetOf(old) !== targetOf(current) || declared.some(number => !oldDeclared.includes(number))
+}
+
+/** Without a selector, a Service keeps the addresses of its current Pods forever. */
+export function findFrozenServices({ before, after, services, changes }: Settlement): readonly Outcome[] {
+  return services.flatMap((resource): Outcome | [] => {
+    const old = before.model.graph.get(resource.id)
+    const hasOwnEndpoints =
+      at(resource.networkSpec, 'type') === 'ExternalName' ||
+      changes.some(
+        ({ after: object }) =>
+          object !== null &&
+          namespaceOf(object) === resource.namespace &&
+          (object.kind === 'Endpoints'
+            ? object.metadata.name
+            : object.metadata.labels?.['kubernetes.io/service-name']) === resource.name,
+      )
+    if (
+      old === undefined ||
+      selectorOfService(resource) !== null ||
+      hasOwnEndpoints ||
+      findSelected(after, old).length === 0
+    )
+      return []
+    const explanation = createExplanation('selector', resource, {
+      title: `Service ${resource.name} would stop following its Pods`,
+      detail:
+        'Without a selector, the endpoints are no longer updated. Traffic fails once the Pods are replaced.',
+    })
+    return { type: 'other', resource, status: 'No selector', explain: () => explanation }
+  })
+}

@@ -1,0 +1,147 @@
+import {
+  createExplanation,
+  type Explanation,
+  explainMissing,
+  toUnlinkedObject,
+} from '#main/cluster/diagnosis/index.ts'
+import { createLink, type Link, linkByName, pvcKind } from '#main/cluster/model/index.ts'
+import { kinds, namespaceOf, referencesOf, selectorAt } from '#shared/kinds/index.ts'
+import {
+  at,
+  getListError,
+  type KubeObject,
+  listAt,
+  matchesLabels,
+  quantityToNumber,
+  textAt,
+} from '#shared/kube/index.ts'
+import type { Capacity } from './capacity.ts'
+import { isExpected } from './expected.ts'
+import { explainPodDenial } from './nextPod.ts'
+import { findQuotaDenial } from './quotas.ts'
+import { isActivePod, type Workload } from './workloads.ts'
+
+interface PodVolumes {
+  /** The volumes that the Pod's claims are already bound to. */
+  readonly volumes: readonly KubeObject[]
+  readonly blocker: Explanation | null
+}
+
+/** Checks the claims of one workload's new Pods, which compete for the same volumes. */
+export class ClaimChecker {
+  readonly #capacity: Capacity
+  readonly #workload: Workload
+  /** The new claims that have passed, by name. */
+  readonly #created = new Map<string, KubeObject>()
+  /** The claim that each available volume is kept for. */
+  readonly #reserved = new Map<KubeObject, string>()
+
+  constructor(capacity: Capacity, workload: Workload) {
+    this.#capacity = capacity
+    this.#workload = workload
+  }
+
+  check(pod: KubeObject): PodVolumes {
+    const { cluster } = this.#capacity
+    const volumes: KubeObject[] = []
+    for (const volume of listAt(pod, 'spec', 'volumes')) {
+      const ephemeral = at(volume, 'ephemeral', 'volumeClaimTemplate')
+      const name = ephemeral
+        ? `${pod.metadata.name}-${textAt(volume, 'name')}`
+        : textAt(volume, 'persistentVolumeClaim', 'claimName')
+      if (name === '') continue
+      const link = linkByName(cluster.model, pvcKind, namespaceOf(pod), name)
+      const template =
+        ephemeral ??
+        listAt(this.#workload.object, 'spec', 'volumeClaimTemplates').find(
+          item => at(item, 'metadata', 'name') === at(volume, 'name'),
+        )
+      const claim = cluster.objects(pvcKind, link.namespace).get(name)
+      const volumeName = textAt(claim, 'spec', 'volumeName')
+      const bound = volumeName && cluster.readNamed(linkByName(cluster.model, kinds.volume, '', volumeName))
+      if (bound) volumes.push(bound)
+      const blocker = claim === undefined ? this.#checkAbsent(link, template) : this.#checkStored(link, claim)
+      if (blocker !== null) return { volumes, blocker }
+    }
+    return { volumes, blocker: null }
+  }
+
+  #checkStored(link: Link, claim: KubeObject): Explanation | null {
+    const { cluster, stopped, started } = this.#capacity
+    const explain = (title: string): Explanation =>
+      createExplanation('volume', cluster.find(link) ?? toUnlinkedObject(link), { title })
+    if (claim.metadata.deletionTimestamp !== undefined) return explain(`PVC ${link.name} is being deleted`)
+    const isInUse = (): boolean =>
+      [...cluster.model.graph.referrersOf(link)].some(pod => isActivePod(pod) && !stopped.has(pod)) ||
+      started.some(pod => referencesOf(pod).some(item => createLink(cluster.model, item).id === link.id))
+    if (listAt(claim, 'spec', 'accessModes').includes('ReadWriteOncePod') && isInUse())
+      return explain(`PVC ${link.name} is ReadWriteOncePod, and another Pod uses it`)
+    return textAt(claim, 'spec', 'volumeName') === '' ? this.#checkBinding(link, claim) : null
+  }
+
+  #checkAbsent(link: Link, template: unknown): Explanation | null {
+    const { cluster } = this.#capacity
+    const { namespace, name } = link
+    if (this.#created.has(name) || !cluster.isMissing(link)) return null
+    if (template === undefined) return isExpected(cluster, link) ? null : explainMissing(null, link)
+    const claim = {
+      apiVersion: 'v1',
+      kind: pvcKind.kind,
+      metadata: { namespace, name },
+      spec: at(template, 'spec'),
+    }
+    const denial = findQuotaDenial(this.#capacity, claim, [...this.#created.values()])
+    const blocker =
+      denial === null ? this.#checkBinding(link, claim) : explainPodDenial(cluster, this.#workload, denial)
+    if (blocker === null) this.#created.set(name, claim)
+    return blocker
+  }
+
+  #checkBinding(link: Link, claim: KubeObject): Explanation | null {
+    const { cluster } = this.#capacity
+    const { model } = cluster
+    const classes = cluster.objects(kinds.storageClass, '')
+    const defaultClass = [...classes.values()].find(({ metadata }) =>
+      Object.entries(metadata.annotations ?? {}).some(
+        ([key, value]) => key.endsWith('kubernetes.io/is-default-class') && value === 'true',
+      ),
+    )
+    const className = String(at(claim, 'spec', 'storageClassName') ?? defaultClass?.metadata.name ?? '')
+    const storageClass = classes.get(className)
+    if (storageClass !== undefined && storageClass.provisioner !== 'kubernetes.io/no-provisioner') return null
+    const volume = [...cluster.objects(kinds.volume, '').values()].find(
+      item => (this.#reserved.get(item) ?? link.name) === link.name && canBind(claim, className, item),
+    )
+    if (volume !== undefined) this.#reserved.set(volume, link.name)
+    const isKnown = [kinds.storageClass, kinds.volume].every(
+      ({ group, kind }) => getListError(model.sources.readKind(group, kind)) === null,
+    )
+    if (volume !== undefined || !isKnown) return null
+    if (className !== '' && storageClass === undefined)
+      return explainMissing(null, linkByName(model, kinds.storageClass, '', className))
+    return createExplanation('volume', toUnlinkedObject(link), {
+      title: `PVC ${link.name} cannot be bound`,
+      detail: 'No available PersistentVolume matches the claim, and no StorageClass provisions one.',
+    })
+  }
+}
+
+/** Source: FindMatchingVolume in k8s.io/component-helpers/storage/volume. */
+function canBind(claim: KubeObject, className: string, volume: KubeObject): boolean {
+  const size = quantityToNumber(textAt(volume, 'spec', 'capacity', 'storage')) ?? 0
+  if (size < (quantityToNumber(textAt(claim, 'spec', 'resources', 'requests', 'storage')) ?? 0)) return false
+  const claimRef = at(volume, 'spec', 'claimRef')
+  if (claimRef)
+    return (
+      at(claimRef, 'name') === claim.metadata.name &&
+      at(claimRef, 'namespace') === namespaceOf(claim) &&
+      ['', claim.metadata.uid].includes(textAt(claimRef, 'uid'))
+    )
+  return (
+    textAt(volume, 'spec', 'storageClassName') === className &&
+    listAt(claim, 'spec', 'accessModes').every(mode =>
+      listAt(volume, 'spec', 'accessModes').includes(mode),
+    ) &&
+    matchesLabels(selectorAt(claim, 'spec', 'selector') ?? [], volume.metadata.labels)
+  )
+}

@@ -1,0 +1,67 @@
+import type { DiagnosisDependencies } from '#main/cluster/diagnosis/index.ts'
+import { LiveView, type SnapshotChecks, type ViewDependencies } from '#main/cluster/live/index.ts'
+import { describeLoadGaps, LiveModel } from '#main/cluster/model/index.ts'
+import { backgroundSlicer } from '#main/cluster/watch/index.ts'
+import type { Steps } from '#shared/async/index.ts'
+import type { ForecastStatus } from '#shared/ipc/forecast.ts'
+import type { StreamSource } from '#shared/ipc/index.ts'
+import { type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
+import { Overlay } from '#shared/overlay/index.ts'
+import type { OpenAdmissionSession } from './admissionSession.ts'
+import type { ForecastInput, WithGaps } from './rules/context.ts'
+
+export interface ForecastDependencies
+  extends ViewDependencies,
+    Pick<SnapshotChecks, 'sourcesFor'>,
+    Pick<DiagnosisDependencies, 'getSnapshotTime'> {
+  readonly openAdmission: OpenAdmissionSession
+}
+
+interface WatchOptions<Value> {
+  readonly context: ContextId
+  readonly notify: () => void
+  readonly overlay?: Overlay
+  /** Sent until the first result is final, because a result from partly loaded objects can raise false alarms. */
+  readonly initial: Value
+  compute(input: ForecastInput): Steps<WithGaps<Value>>
+}
+
+const loadingPauseMs = 5
+const minRefreshPauseMs = 2000
+/** A final result is kept while a newer one loads, but no longer than this. */
+const maxReloadMs = 30_000
+
+/** Runs a forecast until everything that it asks for has loaded, and again when the cluster changes. */
+export function watchForecast<Value>(
+  deps: ForecastDependencies,
+  { context, notify, overlay = new Overlay([]), initial, compute }: WatchOptions<Value>,
+): StreamSource<unknown, Value & ForecastStatus> {
+  const { watches, clock } = deps
+  const api = deps.contexts.get(context)
+  const loading = { ...initial, complete: false, gaps: [] }
+  let latest: Value & ForecastStatus = loading
+  let loadingSince: number | null = null
+  let pauseMs = loadingPauseMs
+  const view = new LiveView({ api, watches, clock, notify, getPauseMs: () => pauseMs })
+  const liveModel = view.register(new LiveModel(view, clock))
+  const admission = view.register(deps.openAdmission(view, overlay))
+  return view.start(async sources => {
+    let durationMs = 0
+    const { value, status } = await liveModel.read(deps.sourcesFor(context, sources), null, async model => {
+      const startedAt = clock.elapsed()
+      const minor = getMinorOrNewest(api.session.state.get().serverVersion)
+      const result = await backgroundSlicer.run(
+        compute({ model, admission, minor, now: deps.getSnapshotTime(context) ?? clock.now() }),
+      )
+      durationMs = clock.elapsed() - startedAt
+      return result
+    })
+    const complete = admission.sync() && status.complete
+    pauseMs = complete ? Math.max(minRefreshPauseMs, 50 * durationMs) : Math.max(loadingPauseMs, durationMs)
+    loadingSince = complete ? null : (loadingSince ?? clock.elapsed())
+    if (loadingSince === null)
+      latest = { ...value, complete, gaps: [...new Set([...describeLoadGaps(status), ...value.gaps])] }
+    else if (clock.elapsed() - loadingSince > maxReloadMs) latest = loading
+    return latest
+  })
+}

@@ -1,0 +1,11 @@
+/** The hard constraints of kube-scheduler's default profile. Source: kubernetes, pkg/scheduler/framework/plugins. */
+
+export { cordonTaint, findNode } from './findNode.ts'
+export {
+  isEvictedByTaint,
+  matchesNodeAffinity,
+  requiredField,
+  tolerates,
+  toleratesNode,
+} from './nodeRules.ts'
+export type { SchedulingState } from './types.ts'

@@ -1,0 +1,66 @@
+/** Whether a node has the resources and host ports that a Pod needs. */
+
+import { getOrCreate } from '#shared/async/index.ts'
+import { at, type KubeObject, listAt, numberAt, objectOf, textAt } from '#shared/kube/index.ts'
+import { isPodLevelResource, sumPodResources } from '#shared/quantity/podResources.ts'
+import { milliValue, toQuantity } from '#shared/quantity/resourceList.ts'
+
+interface Demand {
+  /** In thousandths. */
+  readonly requests: ReadonlyMap<string, number>
+  readonly hostPorts: readonly { readonly port: string; readonly address: string }[]
+}
+
+const anyAddress = '0.0.0.0'
+const demands = new WeakMap<KubeObject, Demand>()
+
+function demandOf(pod: KubeObject): Demand {
+  return getOrCreate(demands, pod, () => {
+    const requests = sumPodResources(objectOf(pod), 'requests', {
+      withOverhead: true,
+      isPodLevel: isPodLevelResource,
+    })
+    const sidecars = listAt(pod, 'spec', 'initContainers').filter(
+      item => at(item, 'restartPolicy') === 'Always',
+    )
+    const ports = [...listAt(pod, 'spec', 'containers'), ...sidecars].flatMap(item => listAt(item, 'ports'))
+    const portField = at(pod, 'spec', 'hostNetwork') === true ? 'containerPort' : 'hostPort'
+    return {
+      requests: new Map([...requests].map(([name, quantity]) => [name, milliValue(quantity)])).set(
+        'pods',
+        1000,
+      ),
+      hostPorts: ports
+        .filter(item => numberAt(item, portField))
+        .map(item => ({
+          port: `${numberAt(item, portField)}/${textAt(item, 'protocol') || 'TCP'}`,
+          address: textAt(item, 'hostIP') || anyAddress,
+        })),
+    }
+  })
+}
+
+/** Returns the scheduler's reason if the Pod does not fit beside `others`. */
+export function findShortage(
+  pod: KubeObject,
+  node: KubeObject,
+  others: readonly KubeObject[],
+): string | null {
+  const { requests, hostPorts } = demandOf(pod)
+  const used = others.map(demandOf)
+  for (const { port, address } of hostPorts) {
+    const addresses = used
+      .flatMap(item => item.hostPorts)
+      .filter(item => item.port === port)
+      .map(item => item.address)
+    if (addresses.some(other => other === address || other === anyAddress || address === anyAddress))
+      return "node(s) didn't have free ports for the requested pod ports"
+  }
+  for (const [name, requested] of requests) {
+    const allocatable = toQuantity(at(node, 'status', 'allocatable', name))
+    const total = used.reduce((sum, item) => sum + (item.requests.get(name) ?? 0), requested)
+    if (requested > 0 && total > (allocatable === null ? 0 : milliValue(allocatable)))
+      return name === 'pods' ? 'Too many pods' : `Insufficient ${name}`
+  }
+  return null
+}
