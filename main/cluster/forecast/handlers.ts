@@ -1,7 +1,13 @@
 import { mapStream, shareStream } from '#main/cluster/live/index.ts'
 import { toPlaceholderName } from '#main/cluster/model/index.ts'
-import type { Forecast, ForecastStatus, Risks } from '#shared/ipc/forecast.ts'
-import type { HandlersOf, OutageForecast, StreamSource } from '#shared/ipc/index.ts'
+import type {
+  Forecast,
+  ForecastStatus,
+  HandlersOf,
+  OutageForecast,
+  Risks,
+  StreamSource,
+} from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
 import { forecastChange } from './rules/change.ts'

@@ -2,7 +2,13 @@ import type { Sources } from '#main/cluster/live/index.ts'
 import { withOverlay } from '#main/cluster/live/index.ts'
 import { nameSelector } from '#main/cluster/watch/index.ts'
 import { bindingParamReferences, kindInfo, longRunningWorkloads } from '#shared/kinds/index.ts'
-import { matchesLabels, printLabelSelector, type ResourceInfo } from '#shared/kube/index.ts'
+import {
+  itemsOf,
+  type KubeObject,
+  matchesLabels,
+  printLabelSelector,
+  type ResourceInfo,
+} from '#shared/kube/index.ts'
 import type { Overlay } from '#shared/overlay/index.ts'
 import type { ResourceGraph } from './graph.ts'
 import {
@@ -113,6 +119,13 @@ export class ClusterModel implements KindLookup {
         ? item.name === name && item.namespace !== ''
         : matchesLabels(selector, item.labels) && (namespace === '' || item.namespace === namespace)
     return { resources: [...this.graph.ofKind(kind)].filter(matches), availability }
+  }
+
+  /** Loads one whole object, without the others of its kind. */
+  readObject({ kind, namespace, name }: Pick<Link, 'kind' | 'namespace' | 'name'>): KubeObject | undefined {
+    return itemsOf(
+      this.sources.readKind(kind.group, kind.kind, { namespace, fieldSelector: nameSelector(name) }),
+    )[0]
   }
 
   /** The objects of one kind that reference the target by name, from its namespace or from cluster scope. */

@@ -1,7 +1,7 @@
 import { listProblems } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, linkByName, namespaceKind } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
-import type { Forecast } from '#shared/ipc/forecast.ts'
+import type { Forecast } from '#shared/ipc/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { findUnsatisfiableBudgets } from './budgets.ts'
 import { Capacity } from './capacity.ts'

@@ -7,7 +7,6 @@ import {
   type Link,
   linkByName,
 } from '#main/cluster/model/index.ts'
-import { nameSelector } from '#main/cluster/watch/index.ts'
 import { getOrCreate, type Steps } from '#shared/async/index.ts'
 import { type Failure, type GroupKind, kindOf, namespaceOf } from '#shared/kinds/index.ts'
 import { at, isEqual, itemsOf, type KubeObject, type ObjectListState } from '#shared/kube/index.ts'
@@ -78,17 +77,10 @@ export class ClusterSide {
     return index.get(namespace) ?? new Map()
   }
 
-  /** Loads one whole object, without the others of its kind. */
-  readObject({ kind, namespace, name }: Pick<Link, 'kind' | 'namespace' | 'name'>): KubeObject | undefined {
-    return itemsOf(
-      this.model.sources.readKind(kind.group, kind.kind, { namespace, fieldSelector: nameSelector(name) }),
-    )[0]
-  }
-
   /** Reads objects by name, until there are so many that one watch of their kind is cheaper. */
   readNamed(link: Pick<Link, 'id' | 'kind' | 'namespace' | 'name'>): KubeObject | undefined {
     return this.model.graph.isPlanned(link.id) || this.context.mayWatchByName(link)
-      ? this.readObject(link)
+      ? this.model.readObject(link)
       : this.objects(link.kind, link.namespace).get(link.name)
   }
 

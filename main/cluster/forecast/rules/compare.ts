@@ -1,7 +1,7 @@
 /** Compares a settled cluster with the cluster before. */
 
 import { idOfObject } from '#main/cluster/diagnosis/index.ts'
-import type { Break } from '#shared/ipc/forecast.ts'
+import type { Break } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { toBudgetOutcome } from './budgets.ts'

@@ -1,7 +1,7 @@
 import { idOfObject } from '#main/cluster/diagnosis/index.ts'
 import { type ClusterModel, internKind, type Kind, type Link } from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import type { ForecastNote } from '#shared/ipc/forecast.ts'
+import type { ForecastNote } from '#shared/ipc/index.ts'
 import { kinds, workloadKinds } from '#shared/kinds/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { AdmissionEvidence } from './admission.ts'

@@ -2,7 +2,7 @@
 
 import { createLink, internKind, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import type { ForecastNote } from '#shared/ipc/forecast.ts'
+import type { ForecastNote } from '#shared/ipc/index.ts'
 import { mainOwner, referencesOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'

@@ -1,7 +1,7 @@
 /** Finds the change, and the field in it, that leads to a problem. */
 
 import { idOfObject, toUnlinkedObject } from '#main/cluster/diagnosis/index.ts'
-import type { Break, BreakOrigin } from '#shared/ipc/forecast.ts'
+import type { Break, BreakOrigin } from '#shared/ipc/index.ts'
 import {
   at,
   fieldsOf,

@@ -37,12 +37,12 @@ export function findMissingReference(
 }
 
 function readData(cluster: ClusterSide, link: Link, readsSecrets: boolean): KubeObject | undefined {
-  if (cluster.model.graph.isPlanned(link.id)) return cluster.readObject(link)
+  if (cluster.model.graph.isPlanned(link.id)) return cluster.model.readObject(link)
   if (link.kind === secretKind) {
     const stored = cluster.context.changes.find(
       ({ before }) => before?.kind === 'Secret' && cluster.linkTo(before).id === link.id,
     )
-    return stored?.before ?? (readsSecrets ? cluster.readObject(link) : undefined)
+    return stored?.before ?? (readsSecrets ? cluster.model.readObject(link) : undefined)
   }
   return cluster.readNamed(link)
 }

@@ -1,6 +1,6 @@
 import { byId } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
-import type { Risks } from '#shared/ipc/forecast.ts'
+import type { Risks } from '#shared/ipc/index.ts'
 import { Capacity } from './capacity.ts'
 import { ClusterSide } from './clusterSide.ts'
 import { ForecastContext, type ForecastInput, notPredicted } from './context.ts'

@@ -1,10 +1,9 @@
 /** Finds the workloads that create or delete Pods because of a change. */
 
 import { type GraphResource, isUnhealthy, podKind } from '#main/cluster/model/index.ts'
-import { isEquivalent } from '#main/features/writes/plan/changes.ts'
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { Steps } from '#shared/async/index.ts'
-import { type KubeObject, numberAt } from '#shared/kube/index.ts'
+import { isEqual, type KubeObject, numberAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { Capacity } from './capacity.ts'
 import { type ClusterSide, hasFieldChanged } from './clusterSide.ts'
@@ -79,7 +78,7 @@ function planRollout(
 }
 
 function startsRevision(before: KubeObject, after: KubeObject): boolean {
-  if (!isEquivalent(getWorkloadTemplate(before), getWorkloadTemplate(after))) return true
+  if (!isEqual(getWorkloadTemplate(before), getWorkloadTemplate(after))) return true
   const change = { before, after }
   const isReleased =
     hasFieldChanged(change, 'spec', 'paused') || hasFieldChanged(change, 'spec', 'updateStrategy')
