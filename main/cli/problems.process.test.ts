@@ -49,3 +49,11 @@ it('exits with 2 for a namespace that does not exist', async () => {
 it('accepts any namespace in a partial snapshot', async () => {
   expect(await runProblems('policy-parameter.yaml', '-n', 'nope')).toMatchObject({ code: 3 })
 })
+
+it('filters risks by namespace', async () => {
+  const readRisks = async (...flags: string[]): Promise<unknown[]> =>
+    JSON.parse((await runCli(['problems', '-o=json', ...flags], { home })).stdout).risks
+  const all = await readRisks()
+  expect(all[0]).toMatchObject({ when: 'later', cause: { kind: expect.any(String) } })
+  expect((await readRisks('-n', 'kube-public')).length).toBeLessThan(all.length)
+})

@@ -1,7 +1,14 @@
 import type { Command } from 'commander'
 import { findMissingNamespaces } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { affectsNamespace, type Break, type ClusterProblem, type ClusterProblems } from '#shared/ipc/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import {
+  affectsNamespace,
+  type Break,
+  type ClusterProblem,
+  type ClusterProblems,
+  type Risks,
+} from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
@@ -34,13 +41,36 @@ export function readProblems(source: OpenedSource): Promise<ClusterProblems> {
   return readStream(source, 'graph.problems', { isBackground: false, listAll: true })
 }
 
+/** A failure becomes a gap, because risks must not change the exit code. */
+async function readRisks(source: OpenedSource): Promise<Pick<Risks, 'risks' | 'gaps'>> {
+  try {
+    const { risks, gaps, complete } = await readStream(source, 'forecast.risks', {})
+    return { risks, gaps: complete ? gaps : [...gaps, 'Timed out before all checks finished.'] }
+  } catch (error) {
+    if (!isAppError(error) || source.signal.aborted) throw error
+    return { risks: [], gaps: [error.message] }
+  }
+}
+
+function formatRisks(risks: readonly Break[], [gap, ...otherGaps]: readonly string[]): readonly string[] {
+  const heading = `${pluralize(risks.length, 'risk')} at the next Pod replacement, deploy or outage`
+  const suffix = otherGaps.length > 0 ? ` (and ${pluralize(otherGaps.length, 'more reason')})` : ''
+  return [
+    ...(risks.length === 0 ? [] : ['', heading, ...risks.flatMap(formatClusterProblem)]),
+    ...(gap === undefined ? [] : ['', `Some risks were not checked. ${gap}${suffix}`]),
+  ]
+}
+
 /** Returns the exit code: 1 if there are problems, 3 if the checks are incomplete, or else 0. */
 async function printProblems(
   source: OpenedSource,
   { namespace, output, testWebhooks }: ProblemsOptions,
 ): Promise<0 | 1 | 3> {
-  const result = await (testWebhooks ? readAfterWebhookTests(source, readProblems) : readProblems(source))
-  const problems = result.problems.filter(problem => !namespace || affectsNamespace(problem, namespace))
+  const read = () => Promise.all([readProblems(source), readRisks(source)])
+  const [result, forecast] = await (testWebhooks ? readAfterWebhookTests(source, read) : read())
+  const isInScope = (problem: ClusterProblem): boolean => !namespace || affectsNamespace(problem, namespace)
+  const problems = result.problems.filter(isInScope)
+  const risks = forecast.risks.filter(isInScope)
   const incomplete = [
     ...result.unreadable.map(({ kind, error }) => `${kind}: ${error.message}`),
     ...(result.complete ? [] : ['Timed out before all checks finished.']),
@@ -55,8 +85,20 @@ async function printProblems(
   const summary = `${problems.length === 0 ? 'No problems found' : pluralize(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
   console.log(
     output === 'json'
-      ? JSON.stringify({ version: 1, problems: items, incomplete }, null, 2)
-      : [summary, ...problems.flatMap(formatClusterProblem)].map(oneLine).join('\n'),
+      ? JSON.stringify(
+          {
+            version: 1,
+            problems: items,
+            incomplete,
+            risks: risks.map(risk => breakToJson(source.api, risk)),
+            risksIncomplete: forecast.gaps,
+          },
+          null,
+          2,
+        )
+      : [summary, ...problems.flatMap(formatClusterProblem), ...formatRisks(risks, forecast.gaps)]
+          .map(oneLine)
+          .join('\n'),
   )
   for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
   return problems.length > 0 ? 1 : incomplete.length > 0 ? 3 : 0

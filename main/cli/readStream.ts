@@ -10,6 +10,7 @@ const settledTests = {
   'admission.findings': areFindingsSettled,
   'admission.webhooks': ({ sources }) => sources.every(({ state }) => state !== 'loading'),
   'apis.scan': ({ pendingCount }) => pendingCount === 0,
+  'forecast.risks': ({ complete }) => complete,
   'graph.map': ({ complete }) => complete,
   'graph.problems': ({ complete }) => complete,
   'network.view': ({ result }) => result !== null,

@@ -61,6 +61,7 @@ const commandArgs: Readonly<Record<string, string>> = {
   why: '',
   'who-can': 'get secrets planted -n shop',
   network: '-n shop',
+  plan: '-f changed.yaml --force-conflicts --delete secret/planted -n shop',
   diff: '-f changed.yaml --force-conflicts',
   apply: '-f changed.yaml --force-conflicts --dry-run=server',
   trace: '-f changed.yaml --operation update --all --dry-run=server',
@@ -73,6 +74,7 @@ const commandArgs: Readonly<Record<string, string>> = {
 const toolArgs: Readonly<Record<string, object>> = {
   why: { text: error },
   trace: { manifest: changedManifest },
+  plan: { manifest: changedManifest },
   test: { files: suiteFiles },
   'who-can': { verb: 'get', resource: 'secrets' },
   'check-upgrade': { to: '1.37' },

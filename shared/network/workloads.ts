@@ -177,7 +177,7 @@ export function findTopOwner(
 }
 
 /** The depth limit guards against ownership cycles. */
-function getTopOwner(workload: WorkloadInfo, byId: ReadonlyMap<string, WorkloadInfo>): NetworkRef {
+export function getTopOwner(workload: WorkloadInfo, byId: ReadonlyMap<string, WorkloadInfo>): NetworkRef {
   let current = workload
   for (let depth = 0; depth < 10 && current.owner !== null; depth++) {
     const owner = byId.get(refId(current.owner))

@@ -16,6 +16,7 @@ const read = (name: string) => readFileSync(inputPath(name), 'utf8')
 const toolArgs: Record<string, object> = {
   why: { text: "ValidatingAdmissionPolicy 'no-data' with binding 'no-data' denied request: no" },
   trace: { manifest: read('configmap.yaml'), assumeWebhooks: 'allow' },
+  plan: { manifest: read('configmap.yaml') },
   audit: { manifest: read('policy.yaml') },
   test: {
     files: {

@@ -19,7 +19,14 @@ it('finds the consumers of a Secret for a user who can list one namespace, but n
       roleRef: { kind: 'Role', name: 'lister' },
       subjects: [{ kind: 'User', name: 'viewer' }],
     }),
-    pod('reads', { containers: [{ ...container, envFrom: [{ secretRef: { name: 'db' } }] }] }),
+    pod('reads', {
+      containers: [
+        {
+          ...container,
+          env: [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'db', key: 'password' } } }],
+        },
+      ],
+    }),
     pod('pulls', { imagePullSecrets: [{ name: 'db' }] }),
     pod('unrelated', {}),
   )
@@ -33,14 +40,14 @@ it('finds the consumers of a Secret for a user who can list one namespace, but n
       secret,
     )
     expect(plan.consequences.filter(({ refs }) => refs[0]?.kind === 'Pod')).toMatchObject([
-      { severity: 'danger', refs: [{ ref: { name: 'reads' } }] },
       { severity: 'warning', refs: [{ ref: { name: 'pulls' } }] },
     ])
     expect(JSON.stringify(plan.consequences)).not.toContain('Use by Pods is unknown.')
     const removal = await viewer.plan({ type: 'keys', set: { password: null } }, secret)
-    expect(removal.consequences).toMatchObject([
-      { text: expect.stringContaining('(password) cannot start again') },
-    ])
+    for (const change of [plan, removal])
+      expect((await viewer.forecast(change)).breaks).toMatchObject([
+        { when: 'later', affected: [{ name: 'reads' }] },
+      ])
   } finally {
     await viewer.stop()
   }

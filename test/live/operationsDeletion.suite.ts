@@ -253,9 +253,8 @@ it('reports forbidden kinds and marks the preview incomplete', async () => {
     )
     expect(preview.isComplete).toBe(false)
     expect(consequenceText(preview)).toMatch(/these resources could not be listed: .*pods/)
-    expect(consequenceText(preview)).toContain('Use by Pods is unknown.')
     const plan = await viewer.plan(deleteOperation(), viewer.ref('configmaps', 'readable', 'default'))
-    expect(consequenceText(plan)).toContain('Use by Pods is unknown.')
+    expect((await viewer.forecast(plan)).gaps.join()).toMatch(/pods|deployments/i)
     expect(consequenceText(preview)).not.toMatch(/configmaps/)
   } finally {
     await viewer.stop()

@@ -1,9 +1,11 @@
 /** An in-process engine connected to a real control plane, for operation tests. */
+
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import { createEngine, type Engine } from '#main/engine/engine.ts'
-import type { Operation, Plan, Run } from '#shared/ipc/index.ts'
+import type { Impact, Operation, Plan, Run } from '#shared/ipc/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { type Cluster, type ClusterOptions, startCluster } from '../cluster/harness/index.ts'
 
@@ -17,6 +19,7 @@ export interface EngineUnderTest {
   /** Resolves to null if the object does not exist. */
   find(ref: ObjectRef): Promise<KubeObject | null>
   plan(operation: Operation, ...targets: readonly ObjectRef[]): Promise<Plan>
+  forecast(plan: Plan): Promise<Impact>
   /** Sends a plan and resolves as soon as the run starts. */
   send(plan: Plan): Promise<RunUnderTest>
   /** Plans and sends an operation, and waits for it to finish. */
@@ -79,6 +82,12 @@ export async function connectEngine(cluster: Cluster, kubeconfig: string): Promi
     find,
     plan,
     send,
+    forecast: ({ id, steps }) =>
+      waitForSettled(
+        notify => handlers['impact.ofPlan']({ plan: id, steps: [...steps.keys()] }, notify),
+        ({ state }) => state === 'done' || state === 'none',
+        signal,
+      ),
     ref: (resource, name, namespace = '') => {
       const match = api.discovery
         .get()

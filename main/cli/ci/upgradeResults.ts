@@ -1,9 +1,9 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import { groupByEffect, isBreakingEffect } from '#shared/apiserver/crd/grouping.ts'
+import { findSchemaField } from '#shared/apiserver/crd/schemaField.ts'
 import type { CrdReport, UpgradeIssue } from '#shared/ipc/index.ts'
-import { at, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
-import { splitFieldPath } from '#shared/manifest/pathRange.ts'
+import { parseApiVersion, textAt } from '#shared/kube/index.ts'
 import type { CheckResult, ResultLocation } from '#shared/printing/results.ts'
 import { objectReference } from '../objectReference.ts'
 import { asIndirect, type Locate, listObjects, locateInput } from './positions.ts'
@@ -54,20 +54,4 @@ export function toCrdResults(api: ApiClient, report: CrdReport, files: ManifestF
     results.push({ rule: type, level: 'warning', label: 'Breaking change', message, ...location })
   }
   return results
-}
-
-/** The field of a CRD that defines an object's field, or its closest parent that is still defined. */
-function findSchemaField(crd: unknown, version: string, path: string): string {
-  const versions = listAt(crd, 'spec', 'versions')
-  const index = versions.findIndex(entry => textAt(entry, 'name') === version)
-  if (index === -1) return version === '' ? '' : 'spec.versions'
-  if (path === '') return `spec.versions[${index}]`
-  const keys = ['schema', 'openAPIV3Schema']
-  for (const segment of splitFieldPath(path)) {
-    const choices = [['properties', String(segment)], ['items'], ['additionalProperties']]
-    const next = choices.find(choice => at(versions[index], ...keys, ...choice) !== undefined)
-    if (next === undefined) break
-    keys.push(...next)
-  }
-  return `spec.versions[${index}]${keys.map(key => `["${key}"]`).join('')}`
 }

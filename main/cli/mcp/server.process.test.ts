@@ -53,7 +53,7 @@ const cliWith = (flags: string) => (args: readonly string[], input: string) =>
 it('offers ten tools, all marked as read-only', async () => {
   const { tools } = await mcp.client.listTools()
   expect(tools.map(({ name }) => name).join(' ')).toBe(
-    'problems why trace audit test findings who-can network check-upgrade drift',
+    'problems why trace plan audit test findings who-can network check-upgrade drift',
   )
   for (const { annotations } of tools) expect(annotations).toMatchObject({ readOnlyHint: true })
 })

@@ -125,7 +125,7 @@ function computeEffects(
       ? createEffect('lockout', 'danger', lockoutHeadline, [...undoBlockers, ...ownCause])
       : createEffect('ownPermissionsLost', 'warning', 'Would revoke some of your own permissions', ownCause),
     createEffect('permissionsLost', 'warning', lostHeadline, lost),
-    createEffect('permissionsGained', 'warning', gainedHeadline, gained),
+    { ...createEffect('permissionsGained', 'warning', gainedHeadline, gained), section: 'weakens' },
   ]
 }
 

@@ -25,5 +25,5 @@ export function getEscalationEffect(before: AccessModel, after: AccessModel): Im
     )
     .map(path => createCause(rbacLabel(path.subject), formatPath(path)))
   const headline = `Would give ${pluralize(causes.length, 'subject')} a path to cluster-admin`
-  return createEffect('escalation', 'danger', headline, causes)
+  return { ...createEffect('escalation', 'danger', headline, causes), section: 'weakens' }
 }

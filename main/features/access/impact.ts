@@ -1,5 +1,6 @@
 import { ReviewCache } from '#main/cluster/api/index.ts'
 import { LiveView, type ViewDependencies } from '#main/cluster/live/index.ts'
+import { findEffectOrigin } from '#main/features/writes/effects.ts'
 import {
   describeUnpreviewed,
   type ImpactPredictor,
@@ -75,7 +76,7 @@ function openImpact(
       state: 'done',
       checked: objects.length,
       total: objects.length,
-      effects,
+      effects: effects.map(effect => ({ ...effect, origin: findEffectOrigin(api, changes) })),
       gaps,
       assumptions,
     }

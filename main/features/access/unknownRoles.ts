@@ -56,6 +56,6 @@ export function getUnknownRoleEffects(
   return [
     createEffect('possibleLockout', 'danger', 'May lock you out', lockoutCauses),
     createEffect('rolesLost', 'warning', lostHeadline, lost),
-    createEffect('rolesGained', 'warning', gainedHeadline, gained),
+    { ...createEffect('rolesGained', 'warning', gainedHeadline, gained), section: 'weakens' },
   ]
 }

@@ -9,6 +9,7 @@ import { type NetworkRef, refId } from '#shared/network/refs.ts'
 import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { NetworkSnapshot } from './inputs.ts'
+import { findIsolatedPorts, type IsolatedPort } from './isolatedPorts.ts'
 import { getIncompleteReasons } from './queries.ts'
 
 /** An `ImpactEffect` whose example objects are identified by kind, before their API resource is looked up. */
@@ -20,6 +21,7 @@ export interface NetworkChanges {
   readonly effects: readonly NetworkEffect[]
   readonly gaps: readonly string[]
   readonly workloadCount: number
+  readonly isolatedPorts: readonly IsolatedPort[]
 }
 
 const maxCauses = 30
@@ -31,6 +33,7 @@ const formatPeer = (peer: PeerRef): string =>
 export function computeNetworkChanges(
   snapshot: NetworkSnapshot,
   changes: readonly ObjectChange[],
+  backendChanges: readonly ObjectChange[] = [],
 ): NetworkChanges {
   const changedObjects = changes.flatMap(({ before, after }) => after ?? before ?? [])
   const overlay = new Overlay(changes)
@@ -66,6 +69,7 @@ export function computeNetworkChanges(
       buildConnectionEffect('gained', connections, changedNamespaces),
     ].filter(({ count }) => count > 0),
     gaps: [...getIncompleteReasons(after), ...(uncertainCount === 0 ? [] : [uncertainGap])],
+    isolatedPorts: findIsolatedPorts(snapshot, before, [...changes, ...backendChanges]),
     workloadCount: after.workloads.length,
   }
 }
@@ -100,6 +104,7 @@ function buildConnectionEffect(
   return {
     id: `connections${changeType === 'lost' ? 'Lost' : 'Gained'}`,
     severity: 'warning',
+    ...(changeType === 'gained' && { section: 'weakens' }),
     headline: `Would ${changeType === 'lost' ? 'block' : 'allow'} traffic on ${pluralize(connections.length, 'connection')}`,
     count: connections.length,
     causes: causes.sort((a, b) => b.count - a.count).slice(0, maxCauses),

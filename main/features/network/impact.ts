@@ -1,16 +1,19 @@
-import { mapStream, type ViewDependencies } from '#main/cluster/live/index.ts'
+import { CrdSummaryWatch, LiveView, type ViewDependencies, withOverlay } from '#main/cluster/live/index.ts'
+import { findEffectOrigin, toImpactObject } from '#main/features/writes/effects.ts'
 import {
   describeUnpreviewed,
   type ImpactPredictor,
   noImpact,
   type PredictionInput,
 } from '#main/features/writes/predictor.ts'
-import type { Impact, ImpactObject, StreamSource } from '#shared/ipc/index.ts'
-import { getSourceWarnings, isEqual, parseApiVersion, toRef } from '#shared/kube/index.ts'
+import { once } from '#shared/async/index.ts'
+import type { Impact, StreamSource } from '#shared/ipc/index.ts'
+import { getSourceWarnings, isEqual } from '#shared/kube/index.ts'
 import { isNetworkPolicy, policyKinds } from '#shared/network/model.ts'
-import type { NetworkRef } from '#shared/network/refs.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { NetworkChanges } from './changes.ts'
+import { findCutOffCalls } from './cutOffCalls.ts'
+import { changesBackend } from './isolatedPorts.ts'
 import { type NetworkOptions, openNetworkStream } from './session.ts'
 
 /** Namespace labels affect reachability, because policies can select peers by them. */
@@ -39,28 +42,49 @@ function openImpact(
     .map(describeUnpreviewed)
   if (changes.length + dryRunGaps.length === 0) return null
   const api = deps.contexts.get(context)
-  const toImpactObject = ({ apiVersion, kind, namespace, name }: NetworkRef): ImpactObject | [] => {
-    const info = api.findKind(parseApiVersion(apiVersion).group, kind)
-    return info === null ? [] : { kind, ref: toRef(info, namespace, name) }
-  }
   const options: NetworkOptions = { ...deps, sourcesFor: (_context, sources) => getSources(sources) }
-  const stream = openNetworkStream<NetworkChanges>(options, context, { changes }, notify)
-  return mapStream(stream, (state): Impact => {
-    const { effects = [], gaps = [], workloadCount = 0 }: Partial<NetworkChanges> = state.result ?? {}
-    const sourceWarnings = getSourceWarnings(state.sources.filter(source => source.state !== 'loading'))
+  const view = new LiveView({ ...deps, api, notify, debounceMs: 20 })
+  const request = { changes, backendChanges: overlay.changes.filter(changesBackend) }
+  const stream = view.register(openNetworkStream<NetworkChanges>(options, context, request, view.onChange))
+  const getCrds = once(() => view.register(new CrdSummaryWatch(view)))
+  let state: NonNullable<ReturnType<typeof stream.nextValue>> = { sources: [], result: null }
+  return view.start((sources): Impact => {
+    state = stream.nextValue() ?? state
+    const {
+      effects = [],
+      gaps = [],
+      workloadCount = 0,
+      isolatedPorts = [],
+    }: Partial<NetworkChanges> = state.result ?? {}
+    const { breaks, loadStates } =
+      isolatedPorts.length === 0
+        ? { breaks: [], loadStates: [] }
+        : findCutOffCalls(
+            api,
+            withOverlay(getCrds().wrapSources(getSources(sources)), overlay),
+            isolatedPorts,
+            policyChanges,
+          )
+    const isRunning = state.result === null || loadStates.some(source => source.state === 'loading')
+    const sourceWarnings = getSourceWarnings(
+      [...state.sources, ...loadStates].filter(source => source.state !== 'loading'),
+    )
     const allGaps = [...dryRunGaps, ...sourceWarnings, ...gaps]
     // Most label changes have nothing to do with the network.
     const isUnrelated = policyChanges.length + effects.length + allGaps.length === 0
     return {
       ...noImpact,
-      state: state.result === null ? 'running' : isUnrelated ? 'none' : 'done',
+      breaks,
+      state: isRunning ? 'running' : isUnrelated ? 'none' : 'done',
       checked: isUnrelated ? 0 : workloadCount,
       total: isUnrelated ? 0 : workloadCount,
       effects: effects.map(effect => ({
         ...effect,
+        origin: findEffectOrigin(api, changes),
+        ...(effect.id === 'connectionsLost' && breaks.length > 0 && { section: 'evidence' }),
         causes: effect.causes.map(cause => ({
           ...cause,
-          examples: cause.examples.flatMap(toImpactObject),
+          examples: cause.examples.flatMap(example => toImpactObject(api, example) ?? []),
         })),
       })),
       gaps: allGaps,

@@ -3,7 +3,7 @@
 import { LRUCache } from 'lru-cache'
 import { defineSummaryStore, type KindWatch, type LiveView, type Sources } from '#main/cluster/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
-import { type GroupKind, isBuiltInGroup, kindInfo, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
+import { type GroupKind, isBuiltInGroup } from '#shared/kinds/index.ts'
 import {
   isEqual,
   itemsOf,
@@ -18,21 +18,13 @@ import type { WebhookService } from '#shared/network/checks.ts'
 import { isUnevaluatedKind, type NetworkInput, policyKinds } from '#shared/network/model.ts'
 import { refId } from '#shared/network/refs.ts'
 import { toWorkloadInfo, type WorkloadInfo } from '#shared/network/workloads.ts'
+import { workloadKinds } from './workloadKinds.ts'
 
 export interface NetworkSnapshot extends NetworkInput {
   readonly webhooks: readonly WebhookService[]
   /** The kinds that could not be fully read. */
   readonly unreadable: readonly string[]
 }
-
-/** Includes intermediate owners such as ReplicaSet, and the legacy ReplicationController. */
-const workloadKinds = [
-  kinds.pod,
-  { group: '', kind: 'ReplicationController' },
-  ...primaryWorkloads
-    .flatMap((info): GroupKind[] => (info.revisionKind ? [info, info.revisionKind] : [info]))
-    .filter(kind => kindInfo(kind).podTemplate?.length),
-].map(kindInfo)
 
 /** Pods with the same owner are nearly identical, so they share common fields to save memory. */
 const lastWorkloadByOwner = new LRUCache<string, WorkloadInfo>({ max: 5000 })

@@ -6,7 +6,9 @@ import { type ContextId, isEqual, type SourceLoadState } from '#shared/kube/inde
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { NetworkReader, type NetworkSnapshot } from './inputs.ts'
 
-export type NetworkRequest = NetworkQuery | { readonly changes: readonly ObjectChange[] }
+export type NetworkRequest =
+  | NetworkQuery
+  | Readonly<Record<'changes' | 'backendChanges', readonly ObjectChange[]>>
 
 export interface NetworkJob {
   /** Null if the worker already has the current inputs, so that they are not copied again. */

@@ -12,6 +12,6 @@ let current:
 serveJobs<NetworkJob>(({ inputs, query }) => {
   if (inputs !== null) current = { inputs, getHandler: once(() => createQueryHandler(inputs)) }
   if (current === undefined) throw new Error('The first job has no inputs.')
-  if ('changes' in query) return computeNetworkChanges(current.inputs, query.changes)
+  if ('changes' in query) return computeNetworkChanges(current.inputs, query.changes, query.backendChanges)
   return current.getHandler()(query)
 })

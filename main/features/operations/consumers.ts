@@ -57,7 +57,7 @@ export function findConsumerPods(
   return askModel(ctx, 'Use by Pods is unknown.', model => findConsumers(model, targets, podKind))
 }
 
-/** Whether the Pod needs the targets only to pull its images. */
-export function onlyPullsImages({ links }: Consumer): boolean {
-  return links.every(({ relation }) => relation === 'pulls images with')
+/** Whether the Pod needs the targets to pull its images. */
+export function pullsImages({ links }: Consumer): boolean {
+  return links.some(({ relation }) => relation === 'pulls images with')
 }

@@ -1,14 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import { formatNameList } from '#shared/admission/model/format.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { Consequence, KeySummary } from '#shared/ipc/index.ts'
+import type { KeySummary } from '#shared/ipc/index.ts'
 import { at, isMapping, type KubeObject } from '#shared/kube/index.ts'
-import { decodeUtf8, pluralize } from '#shared/text/index.ts'
-import { findConsumerPods, onlyPullsImages } from './consumers.ts'
+import { decodeUtf8 } from '#shared/text/index.ts'
 import { validateDataKeys } from './metadata.ts'
-import { consequenceIfAny, type Planner, patchRequest, planForTargets } from './requests.ts'
-import { assertOperationSupported, type OperationContext, operationError, type Target } from './targets.ts'
+import { type Planner, patchRequest, planForTargets } from './requests.ts'
+import { assertOperationSupported, operationError, type Target } from './targets.ts'
 
 /** The total size of all values. Source: MaxSecretSize in kubernetes/pkg/apis/core. */
 const maxDataBytes = 1024 * 1024
@@ -62,7 +60,7 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
   const keys = Object.keys(set)
   if (keys.length === 0) throw operationError('NothingToDo', 'Specify at least one key to set or remove.')
   validateDataKeys(keys)
-  const plan = planForTargets(ctx, targets, 'edit keys of', target => {
+  return planForTargets(ctx, targets, 'edit keys of', target => {
     validateChanges(target, set)
     const title = `${describeChange(keys, set)} of ${formatObjectName(target.kind, target.ref)}`
     const values = decodeValues(target)
@@ -94,7 +92,6 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
       },
     })
   })
-  return { ...plan, consequences: await describeConsumers(ctx, targets.items, set) }
 }
 
 function describeChange(keys: readonly string[], changes: KeyChanges): string {
@@ -144,36 +141,4 @@ function buildConfigMapPatch({ object }: Target, changes: KeyChanges) {
 
 function toBase64(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('base64')
-}
-
-/** Describes when consuming Pods will see the change. */
-async function describeConsumers(
-  ctx: OperationContext,
-  targets: readonly Target[],
-  changes: KeyChanges,
-): Promise<readonly Consequence[]> {
-  const pods = (await findConsumerPods(ctx, targets)).filter(pod => !onlyPullsImages(pod))
-  const removedKeys = Object.keys(changes).filter(key => changes[key] === null)
-  const removalWarnings = consequenceIfAny(
-    removedKeys.length === 0 ? [] : pods,
-    'warning',
-    `This object is used by ${pluralize(pods.length, 'Pod')}. A container that requires a removed key (${formatNameList(removedKeys)}) cannot start again.`,
-  )
-  if (removedKeys.length === Object.keys(changes).length) return removalWarnings
-  const { readAtStart = [], mounted = [] } = Object.groupBy(pods, ({ links }) =>
-    links.some(link => link.isReadAtStart) ? 'readAtStart' : 'mounted',
-  )
-  return [
-    ...removalWarnings,
-    ...consequenceIfAny(
-      readAtStart,
-      'warning',
-      `${pluralize(readAtStart.length, 'Pod')} must be restarted to use the new values, because environment variables and subPath mounts are not updated automatically.`,
-    ),
-    ...consequenceIfAny(
-      mounted,
-      'info',
-      `Mounted volumes in ${pluralize(mounted.length, 'Pod')} will update within about a minute.`,
-    ),
-  ]
 }

@@ -79,7 +79,7 @@ function getScaleToZeroWarnings(
 ): readonly Consequence[] {
   const scaledToZero = replicas > 0 ? [] : targets.filter(target => replicasOf(scales.get(target)) > 0)
   const podCount = scaledToZero.reduce((sum, target) => sum + replicasOf(scales.get(target)), 0)
-  const text = `${pluralize(podCount, 'replica')} will be terminated, leaving no Pods to serve traffic.`
+  const text = `${pluralize(podCount, 'replica')} will be terminated.`
   return consequenceIfAny(scaledToZero, 'warning', text)
 }
 

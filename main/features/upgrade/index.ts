@@ -102,5 +102,5 @@ function watchImpact(
     publish(pendingReport)
     return new CrdCheck(check, publish).run({ crds })
   })
-  return mapStream(stream, toCrdImpact)
+  return mapStream(stream, report => toCrdImpact(report, overlay))
 }

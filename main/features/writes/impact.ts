@@ -1,4 +1,4 @@
-import { combineStreams, type SnapshotChecks } from '#main/cluster/live/index.ts'
+import { combineStreams, type SnapshotChecks, streamChanges } from '#main/cluster/live/index.ts'
 import type { HandlersOf, Impact, ImpactEffect, StreamSource } from '#shared/ipc/index.ts'
 import {
   createPredictionInput,
@@ -21,6 +21,13 @@ export function createImpactHandlers(
     'impact.ofPlan': ({ plan, steps }, notify) => {
       const planned = getChanges(plan, steps)
       const streams = openAll(predictors, createPredictionInput(snapshotChecks, planned), notify)
+      if (streams.length === 0) {
+        queueMicrotask(notify)
+        return streamChanges(notify, () => ({
+          nextValue: () => combineImpacts([describeCaveats(planned)]),
+          close: () => undefined,
+        }))
+      }
       return combineStreams(streams, impacts => combineImpacts([...impacts, describeCaveats(planned)]))
     },
   }

@@ -8,8 +8,8 @@ import { quoteArgument, quotePowerShellString } from '#shared/commands/index.ts'
 /** On Linux `gatehouse` is both the app and the CLI. Any of these arguments selects the CLI. */
 export const cliArguments: readonly string[] = [
   ...['apply', 'audit', 'check-upgrade', 'contexts', 'diff', 'drift', 'explain', 'findings', 'get'],
-  ...['health', 'help', 'mcp', 'network', 'problems', 'report', 'search', 'serve', 'test', 'timeline'],
-  ...['trace', 'tree', 'who-can', 'why', '--help', '-h', '--version', '-V'],
+  ...['health', 'help', 'mcp', 'network', 'plan', 'problems', 'report', 'search', 'serve', 'test'],
+  ...['timeline', 'trace', 'tree', 'who-can', 'why', '--help', '-h', '--version', '-V'],
 ]
 
 export interface InstalledApp {

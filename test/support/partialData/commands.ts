@@ -90,6 +90,10 @@ export const commandProbes: readonly CommandProbe[] = [
     input: sampleCrdUpgrade,
   },
   jsonProbe('check-upgrade --to 1.37', 'incomplete', listClaims('blockers', ['code', 'object'])),
+  {
+    ...jsonProbe('plan -f - --delete service/cart -n shop', 'incomplete', listClaims('breaks', ['id'])),
+    input: changeManifest,
+  },
   jsonProbe('problems', 'incomplete', listClaims('problems', ['id', 'blocksRequests'])),
   { ...jsonProbe('why', 'incomplete', causeClaims), input: `${pastedError}\n${webhookError}` },
   jsonProbe('audit', 'gaps engines.gaps', listClaims('findings', ['policy', 'binding', 'object'], 'effect')),

@@ -5,6 +5,7 @@ import { getPolicyStatus } from '#shared/policy/catalog/catalog.ts'
 import { sampleCrdUpgrade } from '../upgradeObjects.ts'
 import { clustersProbes } from './clustersProbes.ts'
 import { driftProbes } from './driftProbes.ts'
+import { forecastProbes } from './forecastProbes.ts'
 import { type Probe, probe, type Target } from './probe.ts'
 import { toClaims, toCountClaims } from './probeResult.ts'
 import { reportProbes } from './reportProbes.ts'
@@ -53,7 +54,7 @@ subjects: [{kind: User, name: probe}]
 `
 
 export const streamProbes: readonly Probe[] = [
-  ...[...clustersProbes, ...driftProbes, ...reportProbes, ...timelineProbes],
+  ...[...clustersProbes, ...driftProbes, ...forecastProbes, ...reportProbes, ...timelineProbes],
   ...(['whoCan', 'permissions', 'risks', 'flow'] as const).map(type =>
     probe(
       'access.view',
@@ -343,7 +344,7 @@ export const streamProbes: readonly Probe[] = [
     },
     value =>
       ['none', 'done'].includes(value.state) && {
-        claims: toClaims(value.effects, item => item.headline),
+        claims: { ...toClaims(value.effects, item => item.headline), ...toClaims(value.breaks, byId) },
         gaps: value.gaps,
       },
   ),

@@ -1,7 +1,9 @@
 /** Each scenario reads the planted objects through some calls and streams. */
+
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
-import { changedManifest, createSecret } from './planted.ts'
+import { toManifest } from '../upgradeObjects.ts'
+import { changedManifest, createSecret, mark } from './planted.ts'
 import type { Recorder } from './recorder.ts'
 
 export interface Setup {
@@ -167,6 +169,23 @@ async function enforce({ app, context }: Setup): Promise<void> {
   await app.call('rollout.plan', { ...target, change })
 }
 
+/** A snapshot has no dry run, so the planned Secret is computed locally. */
+async function forecastOnSnapshot({ app, reference }: Setup): Promise<void> {
+  const plan = await app.call('writes.plan', {
+    context: reference,
+    text: toManifest(createSecret('planned'), {
+      ...createSecret('invalid'),
+      data: { password: mark('invalid') },
+    }),
+    namespace,
+    draft: null,
+    method: { type: 'apply', manager: 'gatehouse', force: true },
+    fieldValidation: 'Strict',
+    leave: [],
+  })
+  await app.read('impact.ofPlan', { plan: plan.id, steps: [0, 1] }, /"state":"(done|none)"/)
+}
+
 async function writeAndUndo({ app, context }: Setup): Promise<void> {
   const timeline = { context, durationMs: 3_600_000, namespace: '' }
   await app.read('timeline.changes', timeline, /"isLoading":false/)
@@ -214,6 +233,7 @@ export const scenarios: readonly ((setup: Setup) => Promise<void>)[] = [
   compareClusters,
   explore,
   enforce,
+  forecastOnSnapshot,
   writeAndUndo,
   readDiagnostics,
 ]

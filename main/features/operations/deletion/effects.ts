@@ -4,7 +4,7 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { at, listAt, pluralOf, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { findConsumerPods, findConsumers, onlyPullsImages } from '../consumers.ts'
+import { findConsumerPods, findConsumers, pullsImages } from '../consumers.ts'
 import { loadPdbs } from '../drain/loadPdbs.ts'
 import { getDeletableKinds, type ListResult, listByGroupKind, listKind } from '../listing.ts'
 import { consequenceIfAny, createConsequence, warningIf } from '../requests.ts'
@@ -185,18 +185,6 @@ async function describeDataLoss(
   ]
 }
 
-const pvcEffects: EffectFn = async (ctx, targets) => {
-  const consumers = await findConsumerPods(ctx, targets)
-  return [
-    ...(await describeDataLoss(ctx, targets)),
-    ...consequenceIfAny(
-      consumers,
-      'warning',
-      `The PVC is used by ${pluralize(consumers.length, 'Pod')}. It will stay Terminating while in use, and new Pods cannot mount it.`,
-    ),
-  ]
-}
-
 const volumeEffects: EffectFn = async (_ctx, targets) => {
   const bound = targets.filter(({ object }) => textAt(object, 'status', 'phase') === 'Bound')
   const toMessage = (volume: Target): string =>
@@ -253,7 +241,7 @@ const serviceEffects: EffectFn = async (_ctx, targets) => {
 
 const serviceAccountEffects: EffectFn = async (ctx, targets) => {
   const consumers = await findConsumerPods(ctx, targets)
-  const text = `This ServiceAccount is used by ${pluralize(consumers.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`
+  const text = `The ServiceAccount tokens of ${pluralize(consumers.length, 'Pod')} will become invalid.`
   return consequenceIfAny(consumers, 'danger', text)
 }
 
@@ -307,13 +295,11 @@ const podEffects: EffectFn = async (ctx, targets) => {
   return consequenceIfAny(blocked, 'warning', text)
 }
 
-const configEffects: EffectFn = async (ctx, targets) => {
-  const consumers = await findConsumerPods(ctx, targets)
-  const pods = consumers.filter(pod => !onlyPullsImages(pod))
-  const pullers = consumers.filter(onlyPullsImages)
+/** The forecast does not predict image pulls. */
+const secretEffects: EffectFn = async (ctx, targets) => {
+  const pullers = (await findConsumerPods(ctx, targets)).filter(pullsImages)
   const pullText = `This Secret is an image pull Secret of ${pluralize(pullers.length, 'Pod')}. After the deletion, pulls of their private images may fail.`
-  const text = `This object is used by ${pluralize(pods.length, 'Pod')}. After the deletion, their containers keep running but cannot restart, unless the Pod spec marks the reference as optional.`
-  return [...consequenceIfAny(pods, 'danger', text), ...consequenceIfAny(pullers, 'warning', pullText)]
+  return consequenceIfAny(pullers, 'warning', pullText)
 }
 
 const apiServiceEffects: EffectFn = async ({ api }, targets) => {
@@ -344,12 +330,11 @@ const mutatingEffect = staticEffect('warning', 'Requests will no longer be mutat
 
 const effectsByKind: Readonly<Record<string, EffectFn>> = {
   '/Namespace': namespaceEffects,
-  '/PersistentVolumeClaim': pvcEffects,
+  '/PersistentVolumeClaim': describeDataLoss,
   '/PersistentVolume': volumeEffects,
   '/Node': nodeEffects,
   '/Pod': podEffects,
-  '/ConfigMap': configEffects,
-  '/Secret': configEffects,
+  '/Secret': secretEffects,
   '/Service': serviceEffects,
   '/ServiceAccount': serviceAccountEffects,
   'apps/StatefulSet': statefulSetEffects,

@@ -1,7 +1,7 @@
 import { valueAt } from '#shared/diff/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { kindInfo, kindOf, podTemplatePath } from '#shared/kinds/index.ts'
-import { isMapping, type KubeObject, objectsAt } from '#shared/kube/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { isEquivalent } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
 import { parseRequestBody } from '../plan/request.ts'
@@ -30,35 +30,8 @@ function getEffects(live: KubeObject | null, object: KubeObject): readonly Effec
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
     add('danger', 'Scaling to 0 terminates all Pods of the workload.')
-  const isCrdUpdate = object.kind === 'CustomResourceDefinition' && live !== null
-  const removedVersions = isCrdUpdate ? getRemovedVersions(live, object) : []
-  if (removedVersions.length > 0)
-    add(
-      'danger',
-      `These CRD versions will no longer be served: ${removedVersions.join(', ')}. Clients that use them will fail.`,
-    )
-  if (/WebhookConfiguration$/.test(object.kind) && failsClosed(object))
-    add(
-      'warning',
-      'With failurePolicy: Fail, matching requests are rejected whenever the webhook is unavailable.',
-    )
   const role = valueAt(object, ['roleRef', 'name'])
   if (role === 'cluster-admin' && !isEquivalent(valueAt(live, ['subjects']), valueAt(object, ['subjects'])))
     add('danger', 'This binding grants full access (cluster-admin).')
   return effects
-}
-
-function getRemovedVersions(live: KubeObject, object: KubeObject): readonly string[] {
-  const stillServed = getServedVersions(object)
-  return getServedVersions(live).filter(version => !stillServed.includes(version))
-}
-
-function getServedVersions(crd: KubeObject): readonly string[] {
-  return objectsAt(crd, 'spec', 'versions').flatMap(({ served, name }) =>
-    served === true ? String(name) : [],
-  )
-}
-
-function failsClosed({ webhooks }: KubeObject): boolean {
-  return Array.isArray(webhooks) && webhooks.some(item => isMapping(item) && item.failurePolicy !== 'Ignore')
 }
