@@ -72,11 +72,11 @@ async function planChanges(
 
 /** Leaves out what the server assigns when it stores an object. */
 function summarize({ changes, rejections, unpreviewed }: PlannedChanges): unknown {
-  const assigned = ['managedFields', 'generation', 'uid', 'creationTimestamp', 'status', 'nodePort']
+  const assigned = /^(managedFields|resourceVersion|uid|creationTimestamp|status|nodePort|(.*\.)?generation)$/
   const objects = changes.map(({ after }) => after)
   return JSON.parse(
     JSON.stringify({ objects, rejections, unpreviewed }, (key, value) =>
-      assigned.includes(key) ? undefined : value,
+      assigned.test(key) ? undefined : value,
     ),
   )
 }

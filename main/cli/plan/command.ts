@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError } from 'commander'
+import type { Command } from 'commander'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from '../ci/formats.ts'
 import { indexObjects, listObjects } from '../ci/positions.ts'
 import { ExitError, UsageError } from '../exit.ts'
@@ -7,7 +7,7 @@ import { hasInput, readInputFiles } from '../input.ts'
 import { withManifestOptions } from '../manifests.ts'
 import { withSource } from '../session.ts'
 import { oneLine } from '../terminal.ts'
-import { type ChangeOptions, type Deletion, forecastChanges } from './forecast.ts'
+import { type ChangeOptions, forecastChanges } from './forecast.ts'
 import { formatPlanResult, planResultToJson, toPlanReport } from './output.ts'
 
 interface PlanOptions extends ChangeOptions {
@@ -17,7 +17,7 @@ interface PlanOptions extends ChangeOptions {
 export function addPlan(program: Command): void {
   withManifestOptions(addSourceCommand(program, 'plan'))
     .description('show what a change would break, without changing anything')
-    .option('--delete <kind/name>', 'object to delete (repeatable)', appendDeletion)
+    .option('--delete <kind/name>', 'object to delete (repeatable)', appendValue)
     .option('--drain <node>', 'node to drain (repeatable)', appendValue)
     .addOption(outputOption('text', 'json', ...ciFormats))
     .addHelpText(
@@ -25,13 +25,6 @@ export function addPlan(program: Command): void {
       '\nExit codes: 0 nothing breaks, 1 something breaks or is rejected, 2 usage or input error, 3 incomplete.',
     )
     .action(plan)
-}
-
-function appendDeletion(text: string, previous: readonly Deletion[] = []): readonly Deletion[] {
-  const [, type, name] = /^([^/,]+)\/([^/]+)$/.exec(text) ?? []
-  if (type === undefined || name === undefined)
-    throw new InvalidArgumentError('Use KIND/NAME, such as service/web.')
-  return [...previous, { type, name }]
 }
 
 async function plan(options: PlanOptions): Promise<void> {

@@ -13,13 +13,13 @@ import { type ManifestOptions, planManifests } from '../manifests.ts'
 import { defaultNamespace } from '../namespace.ts'
 import type { OpenedSource } from '../session.ts'
 
-export interface Deletion {
+interface Deletion {
   readonly type: string
   readonly name: string
 }
 
 export interface ChangeOptions extends ManifestOptions {
-  readonly delete?: readonly Deletion[]
+  readonly delete?: readonly string[]
   readonly drain?: readonly string[]
 }
 
@@ -95,7 +95,9 @@ async function* planChanges(
   files: readonly ManifestFile[] | null,
   options: ChangeOptions,
 ): AsyncGenerator<Plan> {
-  const byKind = Map.groupBy(options.delete ?? [], ({ type }) => requireKind(planning, type, findKind))
+  const byKind = Map.groupBy(options.delete?.map(parseDeletion) ?? [], ({ type }) =>
+    requireKind(planning, type, findKind),
+  )
   for (const [info, deletions] of byKind)
     yield* planOperation(
       planning,
@@ -110,6 +112,12 @@ async function* planChanges(
   if (options.drain === undefined) return
   for (const node of await findTargets(planning, requireKind(planning, 'nodes', findKind), options.drain))
     yield* planOperation(planning, drain, [node])
+}
+
+function parseDeletion(text: string): Deletion {
+  const [, type, name] = /^([^/,]+)\/([^/]+)$/.exec(text) ?? []
+  if (type !== undefined && name !== undefined) return { type, name }
+  throw new UsageError(`Invalid value "${text}" for --delete. Use KIND/NAME, such as service/web.`)
 }
 
 async function findTargets(

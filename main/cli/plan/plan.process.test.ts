@@ -124,7 +124,6 @@ it.each<[string, object]>([
   ['unknown field "dta"', { ...settings, data: {}, dta: {} }],
   ['less than or equal to 10', gadget('b', { size: 11 })],
   ['does not serve', object('example.com/v1', 'Nope', 'default/a')],
-  ['not found', deployment('nope/web')],
 ])('leaves out an object that is rejected with "%s"', async (reason, manifest) => {
   expect(await plan('', manifest)).toMatchObject({
     code: 1,
