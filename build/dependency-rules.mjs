@@ -17,7 +17,6 @@ const layers = {
     'live',
     'model',
     'diagnosis',
-    'upgrade',
     'forecast',
   ],
   'main/offline': ['simulator', 'sample', 'snapshot'],
