@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ObjectName, objectKey } from '#renderer/components/problems/CauseNotice.tsx'
+import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { AffectedObjects, ProblemRow } from '#renderer/components/problems/ProblemRow.tsx'
 import { Button } from '#renderer/components/ui/index.ts'
 import type { Break, ForecastNote } from '#shared/ipc/index.ts'
@@ -24,7 +25,13 @@ export function LeadingBreaks({ label, breaks, ...options }: LeadingBreaksProps)
     <section className={styles.lead} aria-label={label} data-tone={getBreakTone(first)}>
       <h2 className="section-title">{label}</h2>
       <p className="view-title">{first.title}</p>
-      <p className="preformatted hide-empty">{first.detail}</p>
+      <p className="preformatted hide-empty">
+        <LinkedMessage
+          context={options.context}
+          namespace={first.affected[0]?.namespace ?? ''}
+          text={first.detail}
+        />
+      </p>
       <BreakChain {...options} problem={first} />
       <p className="text-line secondary-text hide-empty">
         <AffectedObjects
@@ -49,7 +56,8 @@ function BreakRow(props: BreakProps): ReactNode {
     <ProblemRow
       isCompact
       context={context}
-      problem={problem}
+      // The cards replace the chain of names, which runs in the opposite direction.
+      problem={problem.steps.length > 0 ? { ...problem, chain: [] } : problem}
       status={{ tone: getBreakTone(problem), label: 'Predicted' }}
       actions={line && <Button onPress={line.reveal}>{`Line ${line.line}`}</Button>}
     >

@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react'
 import { closeOutage, type OutageRequest } from '#renderer/components/panels/outage.ts'
+import { objectKey } from '#renderer/components/problems/CauseNotice.tsx'
 import { MessageDialog } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import type { OutageForecast } from '#shared/ipc/index.ts'
+import type { Break, OutageForecast } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { LeadingBreaks, renderBreaks, renderNotes } from './Breaks.tsx'
 import { ForecastFrame, RowGroup } from './layout.tsx'
@@ -41,10 +42,15 @@ export function OutageDialog({ context, target }: OutageRequest): ReactNode {
 
 const duringLabel = 'During the outage'
 
+/** An effect that lasts can have another root cause, and so another ID, than it has during the outage. */
+function getEffectKey({ title, steps, responsibleObject }: Break): string {
+  return `${title} ${objectKey(steps.at(-1)?.object ?? responsibleObject)}`
+}
+
 function Sections({ context, outage }: ContextProps & { readonly outage: OutageForecast }): ReactNode {
   const { during, lasting, notes, gaps } = outage
-  const lastingIds = new Set(lasting.map(({ id }) => id))
-  const temporary = during.filter(({ id }) => !lastingIds.has(id))
+  const lastingEffects = new Set(lasting.map(getEffectKey))
+  const temporary = during.filter(problem => !lastingEffects.has(getEffectKey(problem)))
   return (
     <>
       <LeadingBreaks context={context} label="Stays broken" breaks={lasting} />

@@ -82,7 +82,7 @@ export function ProblemRow({
           <LinkedMessage
             context={context}
             namespace={problem.affected[0]?.namespace ?? ''}
-            text={detail || 'Kubernetes reported no further details.'}
+            text={detail || (children ? '' : 'Kubernetes reported no further details.')}
           />
           {problem.evidence.map(({ text, observedAt }) => (
             <p key={text}>
