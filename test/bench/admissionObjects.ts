@@ -27,13 +27,13 @@ function rulesFor(index: number): readonly object[] {
   ]
 }
 
-/** 200 webhooks, of which 10 call a missing Service, and 300 different policies with bindings. */
-export function admissionObjects(): readonly SeedObject[] {
+/** 200 webhooks in 40 configurations, and 300 different policies with bindings. */
+export function admissionObjects(missingBackends = 2): readonly SeedObject[] {
   const caBundle = Buffer.from(new TestCa('bench').pair.cert).toString('base64')
   const configurations = Array.from({ length: 40 }, (_, n) => {
     const kind = `${n % 2 === 0 ? 'Validating' : 'Mutating'}WebhookConfiguration`
     const target =
-      n < 2
+      n < missingBackends
         ? { service: { namespace: 'hooks', name: `hook-${n}` } }
         : { url: `https://hook-${n}.example.test` }
     const webhooks = targets.map((_target, index) => ({

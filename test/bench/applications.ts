@@ -24,6 +24,19 @@ export function applicationObjects(count: number): readonly SeedObject[] {
   }))
 }
 
+/** Adds nodes, and spreads the Pods among `objects` over them. */
+export function withNodes(objects: readonly SeedObject[], count: number): readonly SeedObject[] {
+  if (count === 0) return objects
+  const status = { allocatable: { cpu: '16', memory: '64Gi', pods: '110' }, conditions: [{ type: 'Ready', status: 'True' }] }
+  const nodes = Array.from({ length: count }, (_, index) => ({
+    resource: { group: '', resource: 'nodes' },
+    object: { ...createObject('v1', 'Node', '', `worker-${index}`, null), spec: {}, status },
+  }))
+  let podCount = 0
+  const schedule = (pod: KubeObject): KubeObject => ({ ...pod, spec: { ...(pod.spec as object), nodeName: `worker-${podCount++ % count}` } })
+  return [...nodes, ...objects.map(item => (item.object.kind === 'Pod' ? { ...item, object: schedule(item.object) } : item))]
+}
+
 function application(name: string, isFailing: boolean): readonly KubeObject[] {
   const selector = { 'app.kubernetes.io/name': name, 'app.kubernetes.io/instance': name }
   const labels = { ...selector, 'app.kubernetes.io/version': '1.4.2', 'app.kubernetes.io/managed-by': 'Helm' }

@@ -12,7 +12,7 @@ import { parse } from 'yaml'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { admissionObjects, largeCrds } from './admissionObjects.ts'
-import { applicationObjects } from './applications.ts'
+import { applicationObjects, withNodes } from './applications.ts'
 import { startBench } from './changingCluster.ts'
 import { createDiscoveryGroups, ownedObjects, ownedPodRef, podMetrics } from './objects.ts'
 
@@ -26,6 +26,10 @@ const { values } = parseArgs({
     applications: { type: 'string', default: '0' },
     /** Set to 1 to add webhooks and admission policies. */
     admission: { type: 'string', default: '0' },
+    /** The number of webhook configurations that call a missing Service. */
+    missingBackends: { type: 'string', default: '2' },
+    /** The number of nodes for the Pods of the applications. */
+    nodes: { type: 'string', default: '0' },
     /** Set to 1 to serve pod metrics. */
     metrics: { type: 'string', default: '0' },
     /** The number of extra kinds in discovery. */
@@ -45,9 +49,9 @@ const bench = await startBench({
     activeStore = store
     const seedObjects = [
       ...ownedObjects(Number(values.owned)),
-      ...applicationObjects(Number(values.applications)),
+      ...withNodes(applicationObjects(Number(values.applications)), Number(values.nodes)),
     ]
-    if (values.admission === '1') seedObjects.push(...admissionObjects())
+    if (values.admission === '1') seedObjects.push(...admissionObjects(Number(values.missingBackends)))
     seedObjects.push(...largeCrds(Number(values.crds)))
     for (const { resource, object } of seedObjects) store.load(resource, object)
     const podsWithMetrics = values.metrics === '1' ? store.collection(podResource).list() : []

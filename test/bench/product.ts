@@ -69,6 +69,10 @@ export interface FakeClusterOptions {
   readonly applications?: number
   /** 1 adds 200 webhooks and 300 policies. */
   readonly admission?: 0 | 1
+  /** The number of webhook configurations that call a missing Service. Default: 2. */
+  readonly missingBackends?: number
+  /** The number of nodes for the Pods of the applications. */
+  readonly nodes?: number
   /** 1 serves pod metrics. */
   readonly metrics?: 0 | 1
   /** The number of extra kinds in discovery. */

@@ -36,6 +36,7 @@ import { benchOversized } from './oversized.ts'
 import { benchPods } from './pods.ts'
 import { benchPolicies } from './policies.ts'
 import { benchPolicyTests } from './policyTests.ts'
+import { benchForecast } from './forecast.ts'
 import { benchProblems } from './problems.ts'
 import { benchRecovery } from './recovery.ts'
 import { benchScenarios } from './scenarios.ts'
@@ -63,6 +64,7 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   policyTests: benchPolicyTests,
   map: benchMap,
   problems: benchProblems,
+  forecast: benchForecast,
   apis: benchApis,
   policies: benchPolicies,
   violations: () => benchViolations(),

@@ -32,10 +32,15 @@ function read(file: string): readonly KubeObject[] {
     })
 }
 
+/** The manifests of one project, after `upstreamObjects` has unpacked the archive into `folder`. */
+export function readProject(folder: string, name: string): readonly KubeObject[] {
+  return globSync(join(folder, `platform/${name}/**/*.yaml`)).sort().flatMap(read)
+}
+
 /** Includes what the projects' Jobs and operators would create, and the dashboards that the archive omits. */
 export function upstreamObjects(folder: string, tls: KeyPair): readonly KubeObject[] {
   execFileSync('tar', ['-xzf', platformArchive, '-C', folder])
-  const objects = globSync(join(folder, 'platform/**/*.yaml')).sort().flatMap(read)
+  const objects = readProject(folder, '*')
   const specOf = (kind: string, name: string): unknown =>
     objects.find(manifest => manifest.kind === kind && manifest.metadata.name === name)?.spec
   const ports = [
