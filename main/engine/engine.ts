@@ -96,6 +96,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const upgrade = createUpgrade({
     ...services,
     views,
+    forecastDeps,
     readAdmissionRules,
     readReleaseObjects: helm.readObjects,
   })

@@ -52,7 +52,7 @@ beforeAll(async () => {
   for (const { namespace, name } of services) {
     await api.create(object('v1', 'Namespace', namespace))
     const owner = deployment(`${namespace}/hook`, {}, labels)
-    const { metadata } = await api.create({ ...owner, spec: { ...fieldsOf(owner.spec), replicas: 0 } })
+    const { metadata } = await api.create({ ...owner, spec: { ...fieldsOf(owner.spec), paused: true } })
     ownerUids.set(namespace, metadata.uid)
     await api.create(
       object('v1', 'Service', `${namespace}/${name}`, {
@@ -68,7 +68,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** Their owner only supplies the template. The test creates them, so that no replacement races with the removal of an endpoint. */
+/** Their paused owner only supplies the template. The test creates them, so that no replacement races with the removal of an endpoint. */
 function podsOf({ namespace, nodes }: Hook, onNode?: string) {
   const ownerReferences = [
     {
@@ -114,6 +114,13 @@ const soon = <T>(attempt: () => Promise<T>) => retry(attempt, 60_000, 50)
 async function install(hooks: readonly Hook[]) {
   await api.send('DELETE', collectionPath(validatingConfiguration('')))
   for (const { namespace } of services) await api.send('DELETE', `/api/v1/namespaces/${namespace}/pods`)
+  for (const { namespace, nodes } of hooks)
+    await api.send(
+      'PATCH',
+      pathOf(deployment(`${namespace}/hook`)),
+      { spec: { replicas: nodes.length } },
+      'merge-patch+json',
+    )
   const created = await Promise.all(
     hooks.flatMap(hook => podsOf(hook)).map(pod => soon(() => api.create(pod))),
   )

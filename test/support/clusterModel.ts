@@ -42,11 +42,14 @@ export function createModel(
     return hidden[kind] ?? (apis.findKind(group, kind) ? 'known' : 'notServed')
   }
   const readKind: Sources['readKind'] = (group, kind, { namespace, labelSelector, fieldSelector } = {}) => {
-    if (labelSelector || fieldSelector) throw new Error('This model does not evaluate selectors')
+    if (labelSelector) throw new Error('This model does not evaluate label selectors')
     const state = require({ group, kind })
     if (state === 'unreadable') return { state, error: { kind: 'denied', message: `${kind} is forbidden.` } }
     const items = objects.filter(
-      item => item.kind === kind && (!namespace || item.metadata.namespace === namespace),
+      item =>
+        item.kind === kind &&
+        (!fieldSelector || fieldSelector === `metadata.name=${item.metadata.name}`) &&
+        (!namespace || item.metadata.namespace === namespace),
     )
     return state === 'known' ? { state, items, staleSince: null } : { state }
   }
@@ -56,7 +59,8 @@ export function createModel(
     scope,
     sources: {
       servedApis: { resources, failedGroups: new Set() },
-      now,
+      // Certificates are generated when the test runs.
+      now: Date.now(),
       readKind,
       read: query => readKind(query.info.group, query.info.kind, query),
     },

@@ -18,8 +18,6 @@ export {
 } from './rules/causes.ts'
 export { explainCreateFailure } from './rules/creationCauses.ts'
 export { Diagnosis, type DiagnosisInputs } from './rules/diagnosis.ts'
-export { findBlockingPdbs } from './rules/drainBudgets.ts'
-export { findBlockingWebhooks, matchesEvictions } from './rules/drainWebhooks.ts'
 export { explainMissingKey, explainUnscheduled, workloadOf } from './rules/podCauses.ts'
 export { explainBackendPort } from './rules/portCauses.ts'
 export { listProblems } from './rules/problems.ts'

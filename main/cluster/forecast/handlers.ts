@@ -1,5 +1,6 @@
-import { mapStream, shareStream } from '#main/cluster/live/index.ts'
+import { mapStream, shareStream, waitForSettled } from '#main/cluster/live/index.ts'
 import { toPlaceholderName } from '#main/cluster/model/index.ts'
+import type { Steps } from '#shared/async/index.ts'
 import type {
   Forecast,
   ForecastStatus,
@@ -11,7 +12,9 @@ import type {
 import type { ContextId } from '#shared/kube/index.ts'
 import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
 import { forecastChange } from './rules/change.ts'
-import { notPredicted } from './rules/context.ts'
+import { type ForecastInput, notPredicted, type WithGaps } from './rules/context.ts'
+import { type DrainReport, findBlockingPdbs } from './rules/drainBudgets.ts'
+import { findBlockingWebhooks, type ObservedWebhook } from './rules/drainWebhooks.ts'
 import { forecastOutage } from './rules/outage.ts'
 import { isUndoneDeletion } from './rules/removals.ts'
 import { forecastRisks } from './rules/risks.ts'
@@ -78,4 +81,35 @@ function withGeneratedName(change: ObjectChange, index: number): ObjectChange {
     ...change,
     after: { ...after, metadata: { ...after.metadata, name: toPlaceholderName(after, index) } },
   }
+}
+
+interface DrainQuery {
+  readonly context: ContextId
+  /** Limits the PodDisruptionBudgets. Empty for all namespaces. */
+  readonly namespace: string
+  readonly webhooks: readonly ObservedWebhook[]
+  readonly metricsError: string | undefined
+}
+
+type DrainBlockers = Readonly<Record<'pdbs' | 'webhooks', DrainReport>>
+
+/** What the drains of all nodes, one at a time, would run into. */
+export function forecastDrains(
+  deps: ForecastDependencies,
+  { context, namespace, webhooks, metricsError }: DrainQuery,
+  signal: AbortSignal,
+): Promise<DrainBlockers & ForecastStatus> {
+  const empty: DrainReport = { blockers: [], gaps: [] }
+  function* compute(input: ForecastInput): Steps<WithGaps<DrainBlockers>> {
+    return {
+      pdbs: yield* findBlockingPdbs(input, namespace),
+      webhooks: yield* findBlockingWebhooks(input, webhooks, metricsError),
+      gaps: [],
+    }
+  }
+  return waitForSettled(
+    notify => watchForecast(deps, { context, notify, initial: { pdbs: empty, webhooks: empty }, compute }),
+    ({ complete }) => complete,
+    signal,
+  )
 }

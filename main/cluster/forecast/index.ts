@@ -1,6 +1,7 @@
 /** Predicts what a change or an outage breaks, by running the diagnosis on the cluster as it would be. */
 
 export type { AdmissionSession, OpenAdmissionSession } from './admissionSession.ts'
-export { createForecastHandlers, watchChangeForecast } from './handlers.ts'
+export { createForecastHandlers, forecastDrains, watchChangeForecast } from './handlers.ts'
 export type { AdmissionAnswer, AdmissionQuestion, RequiredWebhook } from './rules/admission.ts'
+export { matchesEvictions } from './rules/drainWebhooks.ts'
 export type { ForecastDependencies } from './watchForecast.ts'

@@ -1,4 +1,5 @@
 import { listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
+import type { ForecastDependencies } from '#main/cluster/forecast/index.ts'
 import { missingKindState, type Sources } from '#main/cluster/live/index.ts'
 import type { ReadOptions } from '#main/cluster/model/index.ts'
 import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
@@ -24,6 +25,7 @@ export interface Check extends Required<ReadOptions> {
     readonly catalog: PolicyCatalog
     readonly inventory: WebhookInventory
   }
+  readonly forecastDeps: ForecastDependencies
   readonly views: HandlersOf<'admission' | 'helm'>
   readReleaseObjects(
     context: string,

@@ -20,7 +20,13 @@ import { checkKubernetesUpgrade } from './kubernetes/kubernetesCheck.ts'
 interface UpgradeDependencies
   extends Pick<
     Check,
-    'views' | 'readReleaseObjects' | 'watches' | 'clock' | 'sourcesFor' | 'readAdmissionRules'
+    | 'views'
+    | 'forecastDeps'
+    | 'readReleaseObjects'
+    | 'watches'
+    | 'clock'
+    | 'sourcesFor'
+    | 'readAdmissionRules'
   > {
   readonly contexts: OpenContexts
   readonly snapshots: Record<'has' | 'isComplete', (context: ContextId) => boolean>
@@ -79,6 +85,7 @@ async function startCheck(
     isPartial,
     incomplete,
     views,
+    forecastDeps: deps.forecastDeps,
     readReleaseObjects,
   }
 }

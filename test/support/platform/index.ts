@@ -47,7 +47,10 @@ const stages = [
   /WebhookConfiguration$|^(APIService|Database)$/,
 ]
 
-async function install({ api, backends, cluster }: Platform, objects: readonly KubeObject[]): Promise<void> {
+export async function installObjects(
+  { api, backends }: Platform,
+  objects: readonly KubeObject[],
+): Promise<void> {
   const stageOf = ({ kind }: KubeObject): RegExp | undefined =>
     stages.find(item => item.test(kind)) ?? stages[1]
   for (const stage of stages) {
@@ -61,6 +64,11 @@ async function install({ api, backends, cluster }: Platform, objects: readonly K
     await api.send('PATCH', `${pathOf(service)}/status`, [
       { op: 'add', path: '/status/loadBalancer', value: { ingress: [{ ip: '203.0.113.11' }] } },
     ])
+}
+
+async function install(platform: Platform, objects: readonly KubeObject[]): Promise<void> {
+  const { api, cluster } = platform
+  await installObjects(platform, objects)
   await waitUntilBlocked(api, [])
   await upgradeRelease(cluster, release, 'webapp', { replicas: 1 })
   await waitForRollout(api)

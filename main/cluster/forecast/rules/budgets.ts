@@ -10,7 +10,7 @@ import { type ClusterSide, changedObject } from './clusterSide.ts'
 import type { Outcome } from './outcomes.ts'
 import { isActivePod, isServingPod, labelOf, scaleCount } from './workloads.ts'
 
-const pdbKind = internKind({ group: 'policy', kind: 'PodDisruptionBudget' })
+export const pdbKind = internKind({ group: 'policy', kind: 'PodDisruptionBudget' })
 
 export interface HeldEviction {
   readonly pdb: Target
@@ -18,7 +18,7 @@ export interface HeldEviction {
   readonly denial: string | null
 }
 
-function listPdbs(cluster: ClusterSide, namespace: string): readonly Target[] {
+export function listPdbs(cluster: ClusterSide, namespace: string): readonly Target[] {
   const resource = { group: 'policy', version: 'v1', resource: 'poddisruptionbudgets' }
   return [...cluster.objects(pdbKind, namespace)].map(([name, object]) => ({
     kind: pdbKind.kind,
@@ -46,7 +46,7 @@ function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boole
   return { ...pdb, object: { ...pdb.object, status } }
 }
 
-function findProtectedPods({ model }: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
+export function findProtectedPods({ model }: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
   const selector = selectorAt(object, 'spec', 'selector')
   return selector === null ? [] : [...model.graph.select(ref.namespace, selector)].filter(isActivePod)
 }

@@ -47,8 +47,12 @@ export function* forecastChange(
     ...compareBudgets(settlement),
     ...(finalizers.later ?? []),
   ]
+  // A policy that stops applying breaks nothing. The admission check lists it under Weakens.
+  const newFailures = findNewFailures(oldFailures, failures).filter(
+    ({ effect, code }) => effect !== 'bypassed' || code === 'webhook',
+  )
   const breaks = [
-    ...(yield* toBreaks(after, 'now', now, findNewFailures(oldFailures, failures))),
+    ...(yield* toBreaks(after, 'now', now, newFailures)),
     ...(yield* toBreaks(after, 'later', yield* compareRecovery(settlement))),
     ...(yield* toBreaks(after, 'later', later)),
   ]

@@ -27,6 +27,10 @@ export function toDeletion({ info, namespace, name, uid }: GraphResource): Objec
   }
 }
 
+export function toEviction(pod: GraphResource): ObjectChange {
+  return { ...toDeletion(pod), removal: 'evict' }
+}
+
 /** Whether the control plane recreates the deleted object at once. */
 export function isUndoneDeletion({ before, after }: ObjectChange): boolean {
   if (before === null || after !== null) return false

@@ -1,7 +1,5 @@
-import { findBlockingPdbs, findBlockingWebhooks, matchesEvictions } from '#main/cluster/diagnosis/index.ts'
+import { forecastDrains, matchesEvictions } from '#main/cluster/forecast/index.ts'
 import { waitForSettled } from '#main/cluster/live/index.ts'
-import { describeLoadGaps, readModel } from '#main/cluster/model/index.ts'
-import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { UpgradeIssue } from '#shared/ipc/index.ts'
 import type { RuleSet } from '../admissionRules.ts'
 import type { Check } from '../check.ts'
@@ -23,12 +21,13 @@ export async function* checkDrains(check: Check, ruleSets: readonly RuleSet[]): 
   const observed = ruleSets.flatMap(({ object, webhook: entry }) =>
     entry === undefined ? [] : { object, entry, health: statuses.find(({ id }) => id === entry.id) },
   )
-  const { value, status } = await readModel(check, async model => ({
-    pdbs: await backgroundSlicer.run(findBlockingPdbs(model, check.namespace)),
-    webhooks: await backgroundSlicer.run(findBlockingWebhooks(model, observed, metricsError)),
-  }))
-  const { pdbs, webhooks } = value
-  for (const reason of describeLoadGaps(status)) incomplete.add(`Could not check node drains. ${reason}`)
+  const { pdbs, webhooks, complete, gaps } = await forecastDrains(
+    check.forecastDeps,
+    { context: api.context, namespace: check.namespace, webhooks: observed, metricsError },
+    signal,
+  )
+  if (!complete) incomplete.add('Timed out checking node drains.')
+  for (const reason of gaps) incomplete.add(`Could not check node drains. ${reason}`)
   for (const gap of [...pdbs.gaps, ...webhooks.gaps]) incomplete.add(gap)
   for (const blocker of pdbs.blockers) yield { code: 'pdb-blocks-drain', ...blocker, isBreaking: true }
   for (const blocker of webhooks.blockers)

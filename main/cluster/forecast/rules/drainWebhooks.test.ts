@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest'
+import { createBundleDecoder } from '#main/features/admission/index.ts'
 import { readWebhooks } from '#main/features/admission/webhooks.ts'
 import { runSteps } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { createModel } from '#test/support/clusterModel.ts'
+import { createForecastInput, namespaceWithAccount, node, running } from '#test/support/forecastInput.ts'
 import {
   inNamespace,
   object,
@@ -10,40 +11,38 @@ import {
   validatingConfiguration,
   webhook,
 } from '#test/support/platform/objects.ts'
-import { runningStatus } from '#test/support/randomApplications.ts'
+import { TestCa } from '#test/support/session/certificates.ts'
 import { findBlockingWebhooks } from './drainWebhooks.ts'
+
+const caBundle = btoa(new TestCa('test').pair.cert)
 
 /** A webhook in a namespace of the same name, with one Pod on each of `nodes`. */
 function backend(
   name: string,
   nodes: string[],
-  { admits = name, owner = 'ReplicaSet', fields = {}, namesPods = true, isTierInTemplate = true } = {},
+  {
+    admits = name,
+    owner = 'ReplicaSet',
+    fields = {},
+    hasSelector = true,
+    isTierInTemplate = true,
+    pod = {},
+  } = {},
 ) {
-  const ownerReferences = owner ? [{ apiVersion: 'apps/v1', kind: owner, name, controller: true }] : []
-  const pods = nodes.map((nodeName, index) =>
-    object(
-      'v1',
-      'Pod',
-      `${name}/pod-${index}`,
-      { spec: { nodeName, containers: [] }, status: runningStatus },
-      { labels: { app: name, tier: 'system' }, ownerReferences },
-    ),
-  )
+  const labels = { tier: 'system' }
+  const [workload] = running(owner, `${name}/${name}`, nodes, { pod, labels: isTierInTemplate ? labels : {} })
+  const [, ...pods] = running(owner, `${name}/${name}`, nodes, { labels })
   const endpoints = pods.map(({ metadata }) =>
-    namesPods ? { targetRef: { kind: 'Pod', name: metadata.name } } : {},
+    hasSelector ? { targetRef: { kind: 'Pod', name: metadata.name } } : {},
   )
   return [
-    ...pods,
-    object('apps/v1', 'ReplicaSet', `${name}/${name}`, {
-      spec: {
-        template: {
-          metadata: { labels: { app: name, ...(isTierInTemplate && { tier: 'system' }) } },
-          spec: { containers: [] },
-        },
-      },
+    ...(owner
+      ? [workload, ...pods]
+      : pods.map(item => ({ ...item, metadata: { ...item.metadata, ownerReferences: [] } }))),
+    ...namespaceWithAccount(name),
+    object('v1', 'Service', `${name}/hook`, {
+      spec: { selector: hasSelector ? { app: name } : {}, ports: [{ port: 443 }] },
     }),
-    object('v1', 'Namespace', name, {}, { labels: { 'kubernetes.io/metadata.name': name } }),
-    object('v1', 'Service', `${name}/hook`, { spec: { selector: { app: name }, ports: [{ port: 443 }] } }),
     object(
       'discovery.k8s.io/v1',
       'EndpointSlice',
@@ -53,7 +52,8 @@ function backend(
     ),
     validatingConfiguration(
       name,
-      webhook(name, { namespace: name, name: 'hook' }, rule('', 'pods'), {
+      webhook(name, {}, rule('', 'pods'), {
+        clientConfig: { caBundle, service: { namespace: name, name: 'hook' } },
         ...inNamespace(admits),
         ...fields,
       }),
@@ -70,14 +70,17 @@ const tier = (operator: string) => ({
   fields: { objectSelector: { matchExpressions: [{ key: 'tier', operator }] } },
 })
 
-function check(objects: KubeObject[], { hidden = {}, status = 'working', metricsError = '' } = {}) {
-  const model = createModel(objects, { hidden })
-  const observed = readWebhooks(model.sources, () => expect.unreachable()).webhooks.map(entry => ({
+function check(
+  objects: KubeObject[],
+  { forbidden = [] as string[], status = 'working', metricsError = '' } = {},
+) {
+  const input = createForecastInput([node('n1'), node('n2'), ...objects], [], forbidden)
+  const observed = readWebhooks(input.model.sources, createBundleDecoder()).webhooks.map(entry => ({
     object: { kind: '', namespace: '', name: entry.webhook.name, ref: null },
-    entry: { ...entry, problems: entry.problems.filter(({ id }) => id !== 'ca-bundle-missing') },
+    entry,
     health: { status } as never,
   }))
-  const { blockers, gaps } = runSteps(findBlockingWebhooks(model, observed, metricsError || undefined))
+  const { blockers, gaps } = runSteps(findBlockingWebhooks(input, observed, metricsError || undefined))
   return { names: blockers.map(({ object }) => object.name).join(), gaps }
 }
 
@@ -92,6 +95,28 @@ it.each([
   ['failurePolicy Ignore', backend('a', ['n1'], { fields: { failurePolicy: 'Ignore' } }), ''],
   ['a Pod label that exempts it', backend('a', ['n1'], tier('DoesNotExist')), ''],
   ['a Pod label that selects it', backend('a', ['n1'], tier('Exists')), 'a'],
+  [
+    'a label that exempts only its running Pod',
+    backend('a', ['n1'], { ...tier('DoesNotExist'), isTierInTemplate: false }),
+    'a',
+  ],
+  [
+    'a label that selects only its running Pod',
+    backend('a', ['n1'], { ...tier('Exists'), isTierInTemplate: false }),
+    '',
+  ],
+  [
+    'a match condition that exempts it',
+    backend('a', ['n1'], {
+      fields: { matchConditions: [{ name: 'c', expression: 'request.namespace != "a"' }] },
+    }),
+    '',
+  ],
+  [
+    'a missing ServiceAccount',
+    backend('a', ['n1'], { ...tier('DoesNotExist'), pod: { serviceAccountName: 'gone' } }),
+    'a',
+  ],
   ['a Pod without a controller', backend('a', ['n1'], { ...tier('DoesNotExist'), owner: '' }), 'a'],
   [
     'a cycle on one node',
@@ -108,29 +133,11 @@ it.each([
 })
 
 it.each(['Pod', 'EndpointSlice', 'Namespace'])('is incomplete if %s objects cannot be read', kind => {
-  expect(check(backend('a', ['n1']), { hidden: { [kind]: 'unreadable' } })).toEqual({
-    names: '',
-    gaps: [expect.stringContaining('Webhook a may block drains.')],
-  })
-})
-
-it.each([
-  ['a label that exempts only its running Pod', { ...tier('DoesNotExist'), isTierInTemplate: false }],
-  ['a label that selects only its running Pod', { ...tier('Exists'), isTierInTemplate: false }],
-  [
-    'a match condition',
-    { fields: { matchConditions: [{ name: 'c', expression: 'request.namespace != "a"' }] } },
-  ],
-])('does not know whether a webhook with %s recovers', (_name, options) => {
-  expect(check(backend('a', ['n1'], options))).toEqual({
-    names: '',
-    gaps: [expect.stringContaining('admitted by a,')],
-  })
-  expect(check(backend('a', ['n1', 'n2'], options))).toEqual({ names: '', gaps: [] })
+  expect(check(backend('a', ['n1']), { forbidden: [kind] }).gaps).not.toEqual([])
 })
 
 it('is incomplete if the endpoints do not name their Pods', () => {
-  expect(check(backend('a', ['n1'], { namesPods: false })).gaps).toEqual([
+  expect(check(backend('a', ['n1'], { hasSelector: false })).gaps).toEqual([
     expect.stringContaining('must admit its own Pods'),
   ])
 })

@@ -1,23 +1,21 @@
-import { type ClusterModel, type GraphResource, nodeNameOf, toPodOutline } from '#main/cluster/model/index.ts'
+import { type GraphResource, nodeNameOf, toPodOutline, toServiceSources } from '#main/cluster/model/index.ts'
 import { getFailureReason } from '#shared/admission/health/health.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
+import { resolveCallPath } from '#shared/admission/inventory/callPath.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { formatNameList } from '#shared/admission/model/format.ts'
 import { type Rule, ruleMatches } from '#shared/admission/model/rules.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
-import { findMatchingPdbs, getDisruptionsAllowed } from '#shared/apiserver/eviction/pdb.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import type { Target } from '#shared/kube/index.ts'
+import { Overlay } from '#shared/overlay/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { type DrainReport, isEvictedByDrain, readPdbs } from './drainBudgets.ts'
-import {
-  type Certainty,
-  findServicePath,
-  findServingPods,
-  findStuckWebhooks,
-  type StuckWebhook,
-} from './recovery.ts'
+import { ClusterSide } from './clusterSide.ts'
+import { ForecastContext, type ForecastInput } from './context.ts'
+import { type DrainReport, isEvictedByDrain } from './drainBudgets.ts'
+import { findBackendPods, linkToBackend } from './recovery.ts'
+import { toDeletion, toEviction } from './removals.ts'
+import { type Settlement, settle } from './settle.ts'
+import { findController } from './workloads.ts'
 
 /** A webhook with what is known about its calls. */
 export interface ObservedWebhook {
@@ -49,7 +47,7 @@ export function matchesEvictions(rules: readonly Rule[]): boolean {
  * @param metricsError why the calls of the API server could not be observed
  */
 export function* findBlockingWebhooks(
-  model: ClusterModel,
+  input: ForecastInput,
   webhooks: readonly ObservedWebhook[],
   metricsError: string | undefined,
 ): Steps<DrainReport> {
@@ -58,8 +56,8 @@ export function* findBlockingWebhooks(
     return purpose === undefined ? [] : { ...observed, purpose }
   })
   const neededWebhooks = needed.map(({ entry }) => entry.webhook)
-  const certain = yield* findStuckAfterDrains(model, neededWebhooks, 'certain')
-  const possible = yield* findStuckAfterDrains(model, neededWebhooks, 'possible')
+  const cluster = new ClusterSide(new ForecastContext(input))
+  const stuck = yield* findStuckAfterDrains(cluster, neededWebhooks)
   const blockers: DrainReport['blockers'][number][] = []
   const gaps: string[] = []
   for (const { object, entry, health, purpose } of needed) {
@@ -67,14 +65,13 @@ export function* findBlockingWebhooks(
     const failure = getFailureReason(entry, health)
     const reason =
       failure === undefined
-        ? certain.get(entry.webhook)
+        ? stuck.get(entry.webhook)
         : `Webhook ${name} is failing (${failure}). With failurePolicy Fail, it blocks ${purpose}.`
-    const gap =
-      possible.get(entry.webhook) ?? findBackendGap(model, entry) ?? findStatusGap(health, metricsError)
+    const gap = findBackendGap(cluster, entry) ?? findStatusGap(health, metricsError)
     if (reason !== undefined) blockers.push({ object, reason })
     else if (gap !== undefined) gaps.push(`Webhook ${name} may block drains. ${gap}`)
   }
-  return { blockers, gaps }
+  return { blockers, gaps: [...gaps, ...cluster.context.gaps] }
 }
 
 /** The part of a drain that fails while the webhook is down, if any. */
@@ -86,61 +83,63 @@ function findPurpose({ webhook, matchScope }: WebhookEntry): string | undefined 
   )?.purpose
 }
 
+function findPods(cluster: ClusterSide, webhook: Webhook): readonly GraphResource[] {
+  const backend = linkToBackend(cluster, webhook)
+  return backend === undefined ? [] : findBackendPods(cluster, [backend])
+}
+
+/** The node is not cordoned here, because it takes Pods again after its upgrade. */
 function* findStuckAfterDrains(
-  model: ClusterModel,
+  cluster: ClusterSide,
   webhooks: readonly Webhook[],
-  certainty: Certainty,
 ): Steps<ReadonlyMap<Webhook, string>> {
   const reasons = new Map<Webhook, string>()
-  const exposedPods = new Set(webhooks.flatMap(webhook => findPodsEvictedTogether(model, webhook)))
-  for (const [node, pods] of Map.groupBy(exposedPods, nodeNameOf)) {
-    yield
-    for (const stuck of findStuckWebhooks(model, webhooks, pods, certainty))
-      reasons.set(
-        stuck.webhook,
-        (certainty === 'certain' ? describeStuck : describePossiblyStuck)(stuck, node),
-      )
+  const exposed = webhooks
+    .map(webhook => ({ webhook, pods: findPods(cluster, webhook) }))
+    .filter(
+      ({ pods }) =>
+        new Set(pods.map(nodeNameOf)).size === 1 && pods.map(toPodOutline).every(isEvictedByDrain),
+    )
+  for (const [node, group] of Map.groupBy(exposed, ({ pods }) => pods.map(nodeNameOf)[0] ?? '')) {
+    // No budget helps a single Pod, which has to leave before the drain can finish.
+    const { changes } = new Overlay(
+      group.flatMap(({ pods }) => pods.map(pods.length === 1 ? toDeletion : toEviction)),
+    )
+    const settlement = yield* settle(cluster, changes, { side: 'before', readsSecrets: false })
+    for (const { webhook, pods } of group)
+      if (findPods(settlement.after, webhook).length === 0)
+        reasons.set(webhook, describeStuck(webhook, pods, node, settlement))
   }
   return reasons
 }
 
-/** All Pods of a webhook if one drain can evict them at once, and otherwise none. */
-function findPodsEvictedTogether(model: ClusterModel, webhook: Webhook): readonly GraphResource[] {
-  const path = findServicePath(model, webhook)
-  const pods = path === null ? [] : findServingPods(model, path)
-  const outlines = pods.map(toPodOutline)
-  if (path === null || new Set(pods.map(nodeNameOf)).size !== 1 || !outlines.every(isEvictedByDrain))
-    return []
-  // No budget helps a single Pod, which has to leave before the drain can finish.
-  if (pods.length === 1) return pods
-  const { all, listError } = readPdbs(model, path.ref.namespace)
-  const keepsOnePod = (pdb: Target): boolean =>
-    outlines.filter(pod => findMatchingPdbs(pod, [pdb]).length > 0).length > getDisruptionsAllowed(pdb)
-  return listError !== null || all.some(keepsOnePod) ? [] : pods
-}
-
-function describeStuck({ webhook, pods, blockers }: StuckWebhook, node: string): string {
-  const { name } = webhook
-  if (blockers.length === 0)
+function describeStuck(
+  { name }: Webhook,
+  pods: readonly GraphResource[],
+  node: string,
+  { before, blockers, awaitedWebhooks }: Settlement,
+): string {
+  const ids = pods.flatMap(pod => [findController(before, pod)?.id ?? '', pod.owners[0]?.id ?? ''])
+  const [blocker] = ids.flatMap(id => blockers.get(id) ?? [])
+  const [awaited] = ids.flatMap(id => awaitedWebhooks.get(id) ?? [])
+  if (blocker === undefined)
     return `Webhook ${name} runs only on node ${node}, and no controller replaces its Pods after a drain. Run it in a Deployment.`
-  if (!blockers.includes(webhook))
-    return `Webhook ${name} cannot restart after a drain of node ${node}. Its Pods must be admitted by ${formatNameList(blockers.map(blocker => blocker.name))}, which cannot restart either. Add a replica on another node, or exclude its namespace from the blocking webhooks.`
+  if (!awaited?.isCertain)
+    return `Webhook ${name} cannot restart after a drain of node ${node}. ${blocker.cause.title}.`
+  if (awaited.name !== name)
+    return `Webhook ${name} cannot restart after a drain of node ${node}. Its Pods must be admitted by ${awaited.name}, which cannot restart either. Add a replica on another node, or exclude its namespace from the blocking webhooks.`
   return pods.length === 1
     ? `Webhook ${name} has one replica and must admit its own Pods, so it cannot restart after a drain of node ${node}. Exclude its namespace, or add a replica on another node.`
     : `Webhook ${name} has all ${pods.length} replicas on node ${node} and must admit its own Pods, so it cannot restart after a drain. Exclude its namespace, spread the replicas, or add a PodDisruptionBudget.`
 }
 
-function describePossiblyStuck({ blockers }: StuckWebhook, node: string): string {
-  return `A drain of node ${node} stops all Pods of the webhook. Their replacements may have to be admitted by ${formatNameList(blockers.map(({ name }) => name))}, which would be down. That depends on match conditions or on labels that are not known. Add a replica on another node.`
-}
-
-function findBackendGap(model: ClusterModel, { webhook, problems }: WebhookEntry): string | undefined {
-  const path = findServicePath(model, webhook)
+function findBackendGap(cluster: ClusterSide, { webhook, problems }: WebhookEntry): string | undefined {
+  const path = resolveCallPath(webhook, toServiceSources(cluster.model.sources)).service
   if (path === null) return undefined
   const error = path.error ?? path.slicesError
   if (error) return error.message
   const podCount = path.pods.filter(({ isReady }) => isReady).length
-  const foundCount = findServingPods(model, path).length
+  const foundCount = findPods(cluster, webhook).length
   if (path.ready > 0 && foundCount === 0 && problems.some(({ id }) => id === 'blocks-own-namespace'))
     return `It must admit its own Pods, so it cannot restart if a drain evicts them all. Could not find the Pods behind its ${pluralize(path.ready, 'ready endpoint')}.`
   return foundCount < podCount ? 'Could not find all its Pods.' : undefined
