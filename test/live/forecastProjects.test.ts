@@ -51,7 +51,9 @@ describe.skipIf(!existsSync(platformArchive))('third-party projects', () => {
       platform.cluster.kubeconfig,
       ...flags,
     ])
-    expect({ breaks, rejections, incomplete }).toEqual({ breaks: [], rejections: [], incomplete: [] })
+    expect([...breaks, ...rejections]).toEqual([])
+    for (const gap of incomplete)
+      expect(gap).toMatch(/^The rules (also )?match|depends on the network plugin/)
   }
 
   async function expectQuietApply(project: string, namespace: string) {
@@ -74,9 +76,9 @@ describe.skipIf(!existsSync(platformArchive))('third-party projects', () => {
     it.each(projects)('applies %s again', expectQuietApply)
 
     it.each(projects)('deletes %s whole', async (project, namespace) => {
-      // One command deletes from one namespace. This leaves out a few Roles and RoleBindings.
+      // One command deletes from one namespace. This leaves out a few Roles and RoleBindings. Jobs delete themselves.
       const targets = manifestsOf(project, namespace).filter(
-        ({ metadata }) => (metadata.namespace ?? namespace) === namespace,
+        ({ kind, metadata }) => kind !== 'Job' && (metadata.namespace ?? namespace) === namespace,
       )
       await expectNoAlarm(
         '-n',

@@ -85,8 +85,10 @@ export function deriveSlices(
   const listServed = (ports: readonly PortEndpoints[]): readonly unknown[] =>
     ports.filter(({ pods }) => pods.length > 0).map(({ port }) => port)
   return services.flatMap((service): readonly ObjectChange[] => {
-    const ports = findEndpoints(after, service)
     const oldPorts = findEndpoints(before, before.model.graph.get(service.id))
+    const allPorts = findEndpoints(after, service)
+    const broken = findBrokenPorts(oldPorts, allPorts)
+    const ports = allPorts.filter(port => !broken.includes(port))
     if (selectorOfService(service) === null || isEqual(listServed(ports), listServed(oldPorts))) return []
     const stored = findServiceSlices({ ...service, ...service.kind }, [
       ...after.objects(endpointSliceKind, service.namespace).values(),
@@ -119,4 +121,32 @@ function createSlice({ namespace, name }: GraphResource, ports: readonly PortEnd
       targetRef: { kind: 'Pod', namespace, name: pod.name },
     })),
   }
+}
+
+/** The ports that reached a Pod before, and now reach none, or a port that the Pods do not declare. */
+export function findBrokenPorts(
+  before: readonly PortEndpoints[],
+  after: readonly PortEndpoints[],
+): readonly PortEndpoints[] {
+  return after.filter(current => {
+    const old = before.find(
+      ({ port, pods }) =>
+        pods.length > 0 &&
+        (after.length === 1 || ['name', 'port'].some(field => at(port, field) === at(current.port, field))),
+    )
+    return old !== undefined && (current.pods.length === 0 || missesDeclaredPort(old, current))
+  })
+}
+
+/** Declaring ports is optional, so this needs a target that matched a declaration until one of the two moved. */
+function missesDeclaredPort(old: PortEndpoints, current: PortEndpoints): boolean {
+  const listDeclared = ({ pods }: PortEndpoints): readonly (number | undefined)[] =>
+    pods.flatMap(({ pod }) => podPorts(pod?.spec).map(({ number }) => number))
+  const targetOf = ({ port, pods: [pod] }: PortEndpoints): number | undefined =>
+    pod && resolveTarget(port, pod)
+  const oldDeclared = listDeclared(old)
+  const declared = listDeclared(current)
+  if (!oldDeclared.includes(targetOf(old)) || declared.length === 0 || declared.includes(targetOf(current)))
+    return false
+  return targetOf(old) !== targetOf(current) || declared.some(number => !oldDeclared.includes(number))
 }

@@ -2,15 +2,15 @@
 
 import { createExplanation, explainService } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, isRoute } from '#main/cluster/model/index.ts'
-import { namespaceOf, podPorts, routeKinds } from '#shared/kinds/index.ts'
+import { namespaceOf, routeKinds } from '#shared/kinds/index.ts'
 import { at, listAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import {
+  findBrokenPorts,
   findEndpoints,
   findSelected,
   type PortEndpoints,
-  resolveTarget,
   selectorOfService,
 } from './endpoints.ts'
 import type { Outcome } from './outcomes.ts'
@@ -81,42 +81,24 @@ export function findLoss(
       explain: context => explainService(service, context) ?? fallback,
     }
   }
-  for (const endpoints of ports) {
-    const { port, pods } = endpoints
-    const old = served.find(
-      item => ports.length === 1 || ['name', 'port'].some(field => at(item.port, field) === at(port, field)),
-    )
-    if (old === undefined || (pods.length > 0 && !missesDeclaredPort(old, endpoints))) continue
-    const target = at(port, 'targetPort') || at(port, 'port')
-    const explanation = createExplanation('targetPort', service, {
-      title: `targetPort ${target} of Service ${service.name} is not a port of its Pods`,
-      detail:
-        pods.length === 0
-          ? `Port ${at(port, 'port')} would have no endpoints. Correct targetPort or the container port.`
-          : `Connections fail unless the Pods listen on port ${target} without declaring it. Correct targetPort or the container port.`,
-    })
-    return {
-      type: 'other',
-      resource: service,
-      status: pods.length === 0 ? status : 'Wrong target port',
-      ports: [endpoints],
-      explain: () => explanation,
-    }
+  const broken = findBrokenPorts(served, ports)
+  if (broken[0] === undefined) return null
+  const { port, pods } = broken[0]
+  const target = at(port, 'targetPort') || at(port, 'port')
+  const explanation = createExplanation('targetPort', service, {
+    title: `targetPort ${target} of Service ${service.name} is not a port of its Pods`,
+    detail:
+      pods.length === 0
+        ? `Port ${at(port, 'port')} would have no endpoints. Correct targetPort or the container port.`
+        : `Connections fail unless the Pods listen on port ${target} without declaring it. Correct targetPort or the container port.`,
+  })
+  return {
+    type: 'other',
+    resource: service,
+    status: pods.length === 0 ? status : 'Wrong target port',
+    ports: broken,
+    explain: () => explanation,
   }
-  return null
-}
-
-/** Declaring ports is optional, so this needs a target that matched a declaration until one of the two moved. */
-function missesDeclaredPort(old: PortEndpoints, current: PortEndpoints): boolean {
-  const listDeclared = ({ pods }: PortEndpoints): readonly (number | undefined)[] =>
-    pods.flatMap(({ pod }) => podPorts(pod?.spec).map(({ number }) => number))
-  const targetOf = ({ port, pods: [pod] }: PortEndpoints): number | undefined =>
-    pod && resolveTarget(port, pod)
-  const oldDeclared = listDeclared(old)
-  const declared = listDeclared(current)
-  if (!oldDeclared.includes(targetOf(old)) || declared.length === 0 || declared.includes(targetOf(current)))
-    return false
-  return targetOf(old) !== targetOf(current) || declared.some(number => !oldDeclared.includes(number))
 }
 
 /** Without a selector, a Service keeps the addresses of its current Pods forever. */
