@@ -173,6 +173,32 @@ it('evaluates a policy that only fails on UPDATE', async () => {
   expect(headlines(impact)[0]).toBe('Would warn about 2 existing Deployments')
 })
 
+it.each([
+  ['UPDATE', 'object.metadata.name != "limits"', ['ConfigMap limits cannot be updated']],
+  ['CREATE', 'object.metadata.name != "limits"', []],
+  ['UPDATE', 'request.userInfo.username == "ci"', []],
+])('reports only certainly denied updates as breaks: %s, %s', async (operation, expression, titles) => {
+  const resourceRules = [{ ...rule, apiGroups: [''], resources: ['configmaps'], operations: [operation] }]
+  const matchConditions = [{ name: 'exempt', expression: '!("system:masters" in request.userInfo.groups)' }]
+  const { breaks, effects } = await getApplyImpact(
+    policy('maps', expression, { matchConstraints: { resourceRules }, matchConditions }),
+    binding('maps', 'Deny'),
+  )
+  expect(breaks).toMatchObject(
+    titles.map(title => ({ title, when: 'later', origin: { object: { name: 'maps' } } })),
+  )
+  expect(effects.filter(({ id }) => id === 'denied').map(({ section }) => section === 'evidence')).toEqual([
+    titles.length > 0,
+  ])
+})
+
+it('warns if a built-in parameter kind loses its last binding', async () => {
+  const { effects } = await getApplyImpact(binding('limit', 'Deny', { policyName: 'other', paramRef }))
+  expect(effects).toContainEqual(expect.objectContaining({ id: 'staleParameters', severity: 'warning' }))
+  expect(effects).toContainEqual(expect.objectContaining({ id: 'uncovered', section: 'weakens' }))
+  expect(JSON.stringify(effects)).not.toContain('Only one binding')
+})
+
 it('reports no effect for a reworded message', async () => {
   const reworded = policy('limit', limitExpression, {
     paramKind,

@@ -63,8 +63,8 @@ function decodeCustom(custom: CustomKind, object: JsonObject, run: TraceRun): vo
 }
 
 function decodeBuiltIn(object: JsonObject, run: TraceRun): void {
-  const { request, cluster } = run
-  const schema = cluster.schema(request.kind)
+  const { request } = run
+  const schema = run.validationSchema(request.kind)
   if (schema.state === 'known') {
     const problems = validateBuiltInSchema(schema, object, getValidateOptions(run))
     const decodeErrors = problems.filter(error => error.stage !== 'validation')
@@ -155,9 +155,9 @@ function validateCustom(custom: CustomKind, object: JsonObject, run: TraceRun): 
 }
 
 function validateBuiltIn(object: JsonObject, run: TraceRun): void {
-  const { request, cluster } = run
+  const { request } = run
   if (reportProblems(validateConfigOrCrd(object, run), run)) return
-  const schema = cluster.schema(request.kind)
+  const schema = run.validationSchema(request.kind)
   switch (schema.state) {
     case 'known':
       validateWithSchema(schema, object, run)

@@ -57,6 +57,8 @@ export interface TraceRunOptions {
   ) => WebhookResponse
   /** Leaves out the steps of validating policies that pass, which is several times faster. */
   readonly omitsPasses?: boolean
+  /** Replaces the schemas that built-in kinds are validated with. Mutations still use the cluster's. */
+  readonly validationSchema?: ClusterState['schema']
 }
 
 /** The mutable state of one request as it passes through the admission chain. */
@@ -66,6 +68,7 @@ export class TraceRun {
   readonly lookUpDirectCall: DirectCallLookup | undefined
   readonly assumeResponse: TraceRunOptions['assumeResponse']
   readonly omitsPasses: boolean
+  readonly validationSchema: ClusterState['schema']
   readonly engines: EngineTraceOptions
   readonly cluster: ClusterState
   /**
@@ -106,6 +109,7 @@ export class TraceRun {
     this.#recorder = createClusterRecorder(cluster)
     this.#recorderWithoutErrorLog = createClusterRecorder(cluster)
     this.cluster = this.#recorder.cluster
+    this.validationSchema = options.validationSchema ?? this.cluster.schema
     this.clusterWithoutErrorLog = this.#recorderWithoutErrorLog.cluster
     this.#object = request.object
     this.#objectVersions = [request.object]

@@ -34,13 +34,14 @@ import {
 import type { Subject } from '#shared/rbac/request.ts'
 import { admissionKindQuery, withPolicies } from './clusterState.ts'
 import { MatchCache } from './matchCache.ts'
+import { getLikelyRequester } from './requester.ts'
 import type { AuditEffect, AuditFinding, Coverage } from './types.ts'
 import { auditWebhook } from './webhookResult.ts'
 
 export interface AuditorOptions {
   readonly policyCache: PolicyCache
-  /** The user for the simulated requests. */
-  readonly user: Subject
+  /** The user for the simulated requests. Null for the likely requester of each object. */
+  readonly user: Subject | null
   /** Names of the webhook configurations to check for matches. */
   readonly webhooks: ReadonlySet<string>
   /** Evaluate both CREATE and UPDATE for every policy and webhook. */
@@ -57,12 +58,15 @@ export interface ObjectAuditResult {
   readonly coverage: readonly Coverage[]
   /** The number of policy and webhook evaluations. */
   readonly evaluations: number
+  /** The findings of the UPDATE request. */
+  readonly updateFindings?: readonly AuditFinding[]
 }
 
 interface MutableAuditResult {
   readonly findings: AuditFinding[]
   readonly coverage: Coverage[]
   evaluations: number
+  updateFindings?: readonly AuditFinding[]
 }
 
 /** What all policies share while they evaluate one object. */
@@ -94,15 +98,19 @@ export class Auditor {
   }
 
   audit(object: KubeObject, info: ResourceInfo): ObjectAuditResult {
-    const { user, webhooks, isExhaustive = false } = this.#options
+    const { webhooks, isExhaustive = false } = this.#options
+    const user = this.#options.user ?? getLikelyRequester(object)
     const results: MutableAuditResult = { findings: [], coverage: [], evaluations: 0 }
     const requests = this.#clusterByOperation.map(([operation, cluster]) => ({
       request: createAuditRequest(object, info, operation, user),
       cluster,
     }))
     for (const { request, cluster } of requests) {
+      const start = results.findings.length
       this.#validate(request, cluster, object, results)
       this.#mutate(request, cluster, object, results)
+      if (isExhaustive && request.operation === 'UPDATE')
+        results.updateFindings = results.findings.slice(start)
     }
     if (webhooks.size === 0) return results
     for (const { request, cluster } of isExhaustive ? requests : requests.slice(0, 1))

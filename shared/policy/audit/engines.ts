@@ -20,16 +20,15 @@ import {
   textAt,
   toManifestRef,
 } from '#shared/kube/index.ts'
-import type { Subject } from '#shared/rbac/request.ts'
 import { type AuditorOptions, createAuditRequest, type ObjectAuditResult } from './auditor.ts'
 import { admissionKindQuery } from './clusterState.ts'
 import { getOriginalName } from './copies.ts'
+import { getLikelyRequester } from './requester.ts'
 import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
 
 export interface EngineAuditOptions
   extends Pick<EngineOptions, 'rego' | 'isCanceled'>,
-    Pick<AuditorOptions, 'beforePolicy'> {
-  readonly user: Subject
+    Pick<AuditorOptions, 'beforePolicy' | 'user'> {
   /** Filters policies and constraints by name. */
   readonly isSelected: (name: string) => boolean
   /**
@@ -184,8 +183,14 @@ export class EngineAuditor {
     const findings: AuditFinding[] = []
     const coverage: Coverage[] = []
     let evaluations = 0
+    const updateFindings: AuditFinding[] = []
     for (const operation of this.#checks.size === 0 ? [] : (['CREATE', 'UPDATE'] as const)) {
-      const request = createAuditRequest(object, info, operation, this.#options.user)
+      const request = createAuditRequest(
+        object,
+        info,
+        operation,
+        this.#options.user ?? getLikelyRequester(object),
+      )
       for (const result of this.#evaluate(request)) {
         const { outcome, policy, check, ruleName, actions, uncertainty, field } = result
         if (outcome === 'notMatched' || outcome === 'skip') continue
@@ -199,8 +204,15 @@ export class EngineAuditor {
             operation,
             isEnforced: actions.includes('Deny') || actions.includes('Mutate'),
           })
-        for (const item of getEffects(result, request))
-          findings.push({ ...id, ...item, field, object: toManifestRef(object) })
+        const added = getEffects(result, request).map(item => ({
+          ...id,
+          ...item,
+          field,
+          object: toManifestRef(object),
+        }))
+        findings.push(...added)
+        if (operation === 'UPDATE' && uncertainty === undefined && check.webhook !== null)
+          updateFindings.push(...added)
       }
     }
     // Deduplicate, because CREATE and UPDATE usually produce the same findings.
@@ -208,6 +220,7 @@ export class EngineAuditor {
       findings: [...new Map(findings.map(item => [JSON.stringify(item), item])).values()],
       coverage,
       evaluations,
+      ...(this.#options.isComparison && { updateFindings }),
     }
   }
 

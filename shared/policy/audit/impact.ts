@@ -43,7 +43,14 @@ export interface ImpactGroup {
   readonly omittedCauses: number
 }
 
-function formatSource({ engine, kind, policy, binding, rule, webhook }: AuditFinding | Coverage): string {
+export function formatSource({
+  engine,
+  kind,
+  policy,
+  binding,
+  rule,
+  webhook,
+}: AuditFinding | Coverage): string {
   if (engine !== undefined && binding !== undefined) return `Constraint ${binding} of ${policy}`
   if (engine !== undefined) return `${kind} ${policy}${rule === undefined ? '' : `, rule ${rule}`}`
   if (webhook !== undefined) return `Webhook ${webhook} in ${policy}`

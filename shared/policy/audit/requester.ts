@@ -1,3 +1,4 @@
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { type ManagedBy, mainOwner, managedBy } from '#shared/kinds/index.ts'
 import { type KubeObject, withImplicitGroups } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
@@ -40,6 +41,17 @@ export function getLikelyRequester(object: KubeObject): Subject {
 /** Objects do not record who wrote them, so only the built-in controllers are known for certain. */
 export function isAssumedRequester(user: Subject): boolean {
   return Object.values(deployers).includes(user)
+}
+
+/** Flux and Argo CD are cluster administrators by default, and the ordinary user has no special permission. */
+export function withAssumedPermissions(cluster: ClusterState): ClusterState {
+  return {
+    ...cluster,
+    authorize: query =>
+      isAssumedRequester(query.subject)
+        ? { decision: query.subject === ordinaryUser ? 'noOpinion' : 'allow', reason: '' }
+        : cluster.authorize(query),
+  }
 }
 
 /** Whether a CEL expression checks who makes the request. */

@@ -154,11 +154,11 @@ export class AuditSession {
   }
 
   /** Returns the impact computed so far for the planned writes in `options.review`. */
-  impact(): Pick<AuditProgress, 'impact' | 'skipsSecrets' | 'resources'> {
-    const { impact = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
+  impact(): Pick<AuditProgress, 'impact' | 'deniedUpdates' | 'skipsSecrets' | 'resources'> {
+    const { impact = [], deniedUpdates = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
     const plannedObjects = this.#options.review?.changes.flatMap(({ after }) => after ?? []) ?? []
     return {
-      impact: maskSecretsIn(impact, [...this.#loader.loadedSecrets(), ...plannedObjects]),
+      ...maskSecretsIn({ impact, deniedUpdates }, [...this.#loader.loadedSecrets(), ...plannedObjects]),
       skipsSecrets,
       resources,
     }
@@ -373,6 +373,7 @@ export class AuditSession {
   async #runUntilSettled(step: (isFinal: boolean) => Promise<AuditProgress>): Promise<void> {
     const deadline = this.#options.clock.elapsed() + loadTimeoutMs
     for (let isFinal = false; ; ) {
+      const { done, total } = this.#loader.progress
       const progress = await step(isFinal)
       const dependencies = [...this.#loader.dependencies, ...progress.dependencies]
       this.#loader.load([...new Map(dependencies.map(item => [dependencyKey(item), item])).values()])
@@ -381,10 +382,8 @@ export class AuditSession {
         return
       }
       isFinal = !(await this.#waitForDependencies(deadline))
-      // If loading has finished and only authorization checks remain, waiting longer cannot help.
-      isFinal ||=
-        this.#loader.progress.done === this.#loader.progress.total &&
-        progress.dependencies.every(({ type }) => type === 'authorization')
+      // If the step had everything that can be loaded, it lacks only access reviews that failed.
+      isFinal ||= done === total && this.#loader.progress.total === total
     }
   }
 

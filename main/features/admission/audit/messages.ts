@@ -3,6 +3,7 @@ import type { Dependency } from '#shared/apiserver/request/types.ts'
 import type { ViolationScope } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
+import type { DeniedUpdates } from '#shared/policy/audit/deniedUpdates.ts'
 import type { ImpactGroup } from '#shared/policy/audit/impact.ts'
 import type { ComparisonResults } from '#shared/policy/audit/policyComparison.ts'
 import type { AuditGroup, AuditTotals, EngineAudit } from '#shared/policy/audit/types.ts'
@@ -71,6 +72,7 @@ export interface AuditProgress {
   readonly otherGroups: number
   /** Empty unless `AuditConfig.review` is set. */
   readonly impact: readonly ImpactGroup[]
+  readonly deniedUpdates: readonly DeniedUpdates[]
   /** True if a rule matches Secrets, which are skipped when reviewing planned writes. */
   readonly skipsSecrets: boolean
   readonly comparison?: ComparisonResults | undefined

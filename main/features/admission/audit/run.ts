@@ -14,6 +14,7 @@ import { Overlay } from '#shared/overlay/index.ts'
 import { Auditor, type ObjectAuditResult } from '#shared/policy/audit/auditor.ts'
 import { admissionKindQuery, overlayCluster, withPolicies } from '#shared/policy/audit/clusterState.ts'
 import { compareFindings } from '#shared/policy/audit/compare.ts'
+import { DeniedUpdateCounter } from '#shared/policy/audit/deniedUpdates.ts'
 import {
   EngineAuditor,
   getAffectedPolicyNames,
@@ -27,6 +28,7 @@ import { hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
 import { getLevelChange, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
 import { PolicyComparer, withoutKind } from '#shared/policy/audit/policyComparison.ts'
+import { withAssumedPermissions } from '#shared/policy/audit/requester.ts'
 import { getAuditResources, getEngineResources } from '#shared/policy/audit/scope.ts'
 import { withSharedLists } from '#shared/policy/audit/sharedLists.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
@@ -66,6 +68,7 @@ export class AuditRun {
   readonly #deadline: BatchDeadline
   readonly #policyCache = new PolicyCache()
   readonly #counter = new AuditCounter()
+  readonly #deniedUpdates = new DeniedUpdateCounter()
   readonly #engineCounter = new EngineCounter()
   /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
   readonly #findings: AuditFinding[] = []
@@ -185,6 +188,8 @@ export class AuditRun {
         const sides = [0, -1].map(index => [native, engines].flatMap(items => items.at(index) ?? []))
         this.#comparer.add(toManifestRef(object), sides, text => maskSecretsIn(text, [object]))
       }
+      if (this.#review && scenarios[1])
+        this.#deniedUpdates.add(object, info, [native, engines], scenarios[1].cluster)
       if (this.#review === undefined)
         this.#countResults(object, next ? null : info, native, engines, scenarios[0].engines)
       else this.#review.add(result, owners[objects.indexOf(object)] ?? toManifestRef(object), cluster)
@@ -275,7 +280,7 @@ export class AuditRun {
     // The audit user is assumed to be an administrator, so no access review is needed.
     const authorize: ClusterState['authorize'] = request =>
       request.subject === user ? { decision: 'allow', reason: '' } : cluster.authorize(request)
-    return { cluster: { ...cluster, authorize }, getDependencies }
+    return { cluster: withAssumedPermissions({ ...cluster, authorize }), getDependencies }
   }
 
   /** Returns auditors for the current cluster state and, for a draft or review, for the changed state. */
@@ -285,7 +290,11 @@ export class AuditRun {
   ): readonly [Scenario] | readonly [Scenario, Scenario] {
     const { draft, user, review, sides } = this.#config
     const isComparison = draft !== null || review !== undefined || sides !== undefined
-    const common = { user, isCanceled: this.#isCanceled, beforePolicy: this.#deadline.beforePolicy }
+    const common = {
+      user: review && !review.isReadiness ? null : user,
+      isCanceled: this.#isCanceled,
+      beforePolicy: this.#deadline.beforePolicy,
+    }
     const options = {
       ...common,
       policyCache: this.#policyCache,
@@ -358,6 +367,7 @@ export class AuditRun {
       groups,
       otherGroups: omittedGroupCount,
       impact: this.#review?.groups() ?? [],
+      deniedUpdates: this.#deniedUpdates.groups,
       skipsSecrets: this.#skipsSecrets,
       comparison: this.#comparer?.results,
     }

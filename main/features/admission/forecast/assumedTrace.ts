@@ -5,7 +5,7 @@ import { createPatch } from '#shared/admission/trace/engineSteps.ts'
 import { decodeObject } from '#shared/admission/trace/schemaSteps.ts'
 import { runMutatingChain, traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import { TraceRun, type TraceRunOptions } from '#shared/admission/trace/traceRun.ts'
-import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, SchemaLookup, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 
 export interface AssumedTrace {
@@ -25,6 +25,17 @@ interface AssumedTraceOptions extends TraceRunOptions {
   readonly inject?: (object: JsonObject) => JsonObject
 }
 
+const podSchemaName = 'io.k8s.api.core.v1.Pod'
+/** The API server has checked the field types of a workload, so its Pod needs only the rules of its kind. */
+const podSchema: SchemaLookup = {
+  state: 'known',
+  root: podSchemaName,
+  schemas: { [podSchemaName]: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+}
+
+const validationSchema: ClusterState['schema'] = ({ kind }) =>
+  kind === 'Pod' ? podSchema : { state: 'none' }
+
 export function traceAssumed(
   request: TraceRequest,
   cluster: ClusterState,
@@ -39,7 +50,13 @@ export function traceAssumed(
     const patch = isFirstMutator && object && inject && createPatch(object, inject(object))
     return { type: 'responded', allowed: true, ...(patch && { patch }) }
   }
-  const options = { ...common, assumeResponse, omitsPasses: true, authorize: () => undefined }
+  const options = {
+    ...common,
+    assumeResponse,
+    validationSchema,
+    omitsPasses: true,
+    authorize: () => undefined,
+  }
   const trace = (isMutationOnly ? traceMutation : traceRequest)(request, cluster, options)
   return { request, trace, object: trace.objects.at(-1) ?? {}, mutators: [...mutators], gaps }
 }

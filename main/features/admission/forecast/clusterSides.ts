@@ -2,24 +2,17 @@ import type { AdmissionQuestion } from '#main/cluster/forecast/index.ts'
 import { readEngines } from '#shared/admission/engines/engine.ts'
 import { createStubWebhooks } from '#shared/admission/engines/stubWebhooks.ts'
 import { createDefaultServiceAccount } from '#shared/admission/trace/controlPlaneDefaults.ts'
-import type { ClusterState, SchemaLookup } from '#shared/apiserver/request/types.ts'
+import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { itemsOf, type ObjectListState, type ObjectQuery, resourceKey } from '#shared/kube/index.ts'
 import { addCrdResources, getCrdResources, type Overlay } from '#shared/overlay/index.ts'
 import { overlayCluster } from '#shared/policy/audit/clusterState.ts'
 import { isEngineObject, withEngineKinds } from '#shared/policy/audit/engines.ts'
+import { withAssumedPermissions } from '#shared/policy/audit/requester.ts'
 import { withSharedLists } from '#shared/policy/audit/sharedLists.ts'
 import { objectQueryKey } from '../trace/keys.ts'
 
 export type ClusterSides = Readonly<Record<AdmissionQuestion['side'], ClusterState>>
-
-const podSchemaName = 'io.k8s.api.core.v1.Pod'
-/** The API server has checked the field types of a workload, so its Pod needs only the rules of its kind. */
-const podSchema: SchemaLookup = {
-  state: 'known',
-  root: podSchemaName,
-  schemas: { [podSchemaName]: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
-}
 
 /** The cluster as the traces of one job read it, without and with the plan. */
 export function createSides(cluster: ClusterState, plan: Overlay, isClusterWide: boolean): ClusterSides {
@@ -41,9 +34,8 @@ function withAssumptions(cluster: ClusterState): ClusterState {
       : list
   }
   return {
-    ...cluster,
+    ...withAssumedPermissions(cluster),
     objects: query => getOrCreate(lists, objectQueryKey(query), () => read(query)),
-    schema: ({ kind }) => (kind === 'Pod' ? podSchema : { state: 'none' }),
   }
 }
 

@@ -74,7 +74,8 @@ export function* checkPlannedBackends(
     .filter(
       object => !crds.planned.some(crd => textAt(crd, 'spec', 'group') === textAt(object, 'spec', 'group')),
     )
-  return toFailures([...drafts, ...untrusted, ...detached.map(toDetachedDraft)], input)
+  const failures = toFailures([...drafts, ...untrusted, ...detached.map(toDetachedDraft)], input)
+  return [...Map.groupBy(failures, ({ id }) => id).values()].flatMap(same => same.slice(0, 1))
 }
 
 const idOf = ({ kind, metadata }: KubeObject): string => `${kind}/${metadata.name}`

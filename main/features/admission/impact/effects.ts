@@ -4,6 +4,7 @@ import { type Finding, groupFindings } from '#shared/admission/findings/types.ts
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { at, type KubeObject, listAt, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
+import type { DeniedUpdates } from '#shared/policy/audit/deniedUpdates.ts'
 import type { ImpactGroup, ImpactType } from '#shared/policy/audit/impact.ts'
 import { isWorkloadKind } from '#shared/policy/audit/owners.ts'
 import { getLevelChange } from '#shared/policy/audit/podSecurity.ts'
@@ -30,7 +31,30 @@ const headlines: Readonly<Record<ImpactType, readonly [Severity, (objects: strin
 
 const maxCauses = 20
 
-export function getObjectEffects(groups: readonly ImpactGroup[]): readonly ImpactEffect[] {
+/** By the ID of an effect. */
+const sections: Readonly<Record<string, ImpactEffect['section']>> = {
+  podsDenied: 'evidence',
+  uncovered: 'weakens',
+  unenforced: 'weakens',
+  uncalled: 'weakens',
+  allowed: 'weakens',
+  rulesRemoved: 'weakens',
+  resolved: 'resolves',
+}
+
+function withSection(
+  effect: ImpactEffect,
+  section: ImpactEffect['section'] = sections[effect.id],
+): ImpactEffect {
+  return section === undefined ? effect : { ...effect, section }
+}
+
+export function getObjectEffects(
+  groups: readonly ImpactGroup[],
+  deniedUpdates: readonly DeniedUpdates[],
+): readonly ImpactEffect[] {
+  const hasBreaks = (kind: string): boolean =>
+    isWorkloadKind(kind) || deniedUpdates.some(({ info }) => info.kind === kind)
   return Object.entries(headlines).flatMap(([id, [severity, headline]]) =>
     groups
       .filter(({ type }) => type === id)
@@ -43,7 +67,10 @@ export function getObjectEffects(groups: readonly ImpactGroup[]): readonly Impac
             : pluralize(count, `existing ${singleKind.kind}`, `existing ${pluralOf(singleKind)}`)
         const members = affectedKinds.length === 1 ? `${affectedKinds[0]}s of` : 'objects in'
         const objects = isIndirect ? `${members} ${owners}` : owners
-        return { id, severity, headline: headline(objects), count, causes, omittedCauses }
+        const effect = { id, severity, headline: headline(objects), count, causes, omittedCauses }
+        return id === 'denied' && affectedKinds.every(hasBreaks)
+          ? withSection(effect, 'evidence')
+          : withSection(effect)
       }),
   )
 }
@@ -57,7 +84,7 @@ function effectIfAny(
 ): readonly ImpactEffect[] {
   const omittedCauses = Math.max(0, causes.length - maxCauses)
   if (count === 0) return []
-  return [{ id, severity, headline, count, causes: causes.slice(0, maxCauses), omittedCauses }]
+  return [withSection({ id, severity, headline, count, causes: causes.slice(0, maxCauses), omittedCauses })]
 }
 
 export function getFindingEffects(
@@ -85,6 +112,19 @@ export function getFindingEffects(
   ]
 }
 
+/** See kubernetes/kubernetes#133827. */
+export function getStaleCacheEffects(kinds: readonly string[]): readonly ImpactEffect[] {
+  const message =
+    'The API server stops watching this kind until it restarts. A later binding can then deny requests with “no params found”, or use outdated parameters. Keep one binding whose policy has this paramKind.'
+  const headline = `Would remove the last binding with ${kinds.join(' and ')} parameters`
+  return effectIfAny(
+    'staleParameters',
+    'warning',
+    headline,
+    kinds.map(kind => createCause(kind, message)),
+  )
+}
+
 /** Effects that apply even if no existing object matches: Pod Security levels and webhook rules. */
 export function getConfigurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
   const levelChanges = changes.flatMap(change => getLevelChange(change) ?? [])
@@ -105,7 +145,7 @@ export function getConfigurationEffects(changes: readonly ObjectChange[]): reado
       levelChanges.map(({ namespace, modeChanges }) =>
         createCause(namespace, `${modeChanges.join(', ')}. Running Pods are not evicted.`),
       ),
-    ),
+    ).map(effect => (effect.severity === 'warning' ? withSection(effect, 'weakens') : effect)),
     ...effectIfAny(
       'rulesRemoved',
       'warning',

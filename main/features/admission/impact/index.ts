@@ -12,7 +12,7 @@ import {
 } from '#main/features/writes/predictor.ts'
 import { runSteps } from '#shared/async/index.ts'
 import type { Impact, StreamSource } from '#shared/ipc/index.ts'
-import { getMinorOrNewest } from '#shared/kube/index.ts'
+import { getMinorOrNewest, type ResourceInfo } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
 import { AuditSession } from '../audit/auditSession.ts'
 import { stripServerMetadata } from '../audit/draft.ts'
@@ -22,7 +22,13 @@ import { computeFindings, WorkerExpressions } from '../findings/index.ts'
 import { OwnerIndex } from '../owners.ts'
 import { isAdmissionKind } from '../policies.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
-import { getConfigurationEffects, getFindingEffects, getObjectEffects } from './effects.ts'
+import { toUpdateBreak } from './breaks.ts'
+import {
+  getConfigurationEffects,
+  getFindingEffects,
+  getObjectEffects,
+  getStaleCacheEffects,
+} from './effects.ts'
 import { createScopedProvider, diffFindings, type FindingChanges } from './findings.ts'
 import { computeImpactScope, getEngineKinds, type ImpactScope } from './scope.ts'
 
@@ -86,17 +92,23 @@ function openImpact(
       findings = diffFindings(sources, plannedSources, candidate =>
         runSteps(computeFindings(candidate, checkOptions)),
       )
-    return buildImpact({ ...scope, gaps }, audit, findings)
+    return buildImpact({ ...scope, gaps }, audit, findings, plannedSources.servedApis.resources)
   })
 }
 
-function buildImpact(scope: ImpactScope, audit: AuditSession, findings: FindingChanges): Impact {
+function buildImpact(
+  scope: ImpactScope,
+  audit: AuditSession,
+  findings: FindingChanges,
+  resources: readonly ResourceInfo[],
+): Impact {
   const { state, done, total, gaps, error, assumptions, engines } = audit.view()
-  const { impact, skipsSecrets } = audit.impact()
+  const { impact, skipsSecrets, deniedUpdates } = audit.impact()
   const configEffects = getConfigurationEffects(scope.changes)
   const effects = [
-    ...getObjectEffects(impact),
+    ...getObjectEffects(impact, deniedUpdates),
     ...configEffects,
+    ...getStaleCacheEffects(findings.unboundKinds),
     ...getFindingEffects(findings.added, findings.resolved),
   ]
   return {
@@ -104,6 +116,7 @@ function buildImpact(scope: ImpactScope, audit: AuditSession, findings: FindingC
     state: state === 'loading' || state === 'running' || findings.isLoading ? 'running' : 'done',
     checked: done,
     total,
+    breaks: deniedUpdates.map(group => toUpdateBreak(group, scope.changes, resources)),
     effects,
     gaps: [
       ...new Set([
@@ -118,7 +131,7 @@ function buildImpact(scope: ImpactScope, audit: AuditSession, findings: FindingC
       ]),
     ],
     assumptions: [
-      'Each object is evaluated as a CREATE request and as an unchanged UPDATE request from a member of system:masters.',
+      'Each object is evaluated as a CREATE request and as an unchanged UPDATE request from its built-in controller, Flux, Argo CD or an ordinary user.',
       'Existing objects stay as they are until they are next written. Webhooks are not called.',
       'Objects that do not exist yet, Events and Leases are not evaluated.',
       ...(configEffects.some(({ id }) => id === 'podSecurity')
