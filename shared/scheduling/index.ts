@@ -8,4 +8,5 @@ export {
   tolerates,
   toleratesNode,
 } from './nodeRules.ts'
+export { hasWideAntiAffinity } from './topology.ts'
 export type { SchedulingState } from './types.ts'

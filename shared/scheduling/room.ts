@@ -3,7 +3,7 @@
 import { getOrCreate } from '#shared/async/index.ts'
 import { at, type KubeObject, listAt, numberAt, objectOf, textAt } from '#shared/kube/index.ts'
 import { isPodLevelResource, sumPodResources } from '#shared/quantity/podResources.ts'
-import { milliValue, toQuantity } from '#shared/quantity/resourceList.ts'
+import { milliValue, type ResourceList, resourceListAt } from '#shared/quantity/resourceList.ts'
 
 interface Demand {
   /** In thousandths. */
@@ -13,6 +13,11 @@ interface Demand {
 
 const anyAddress = '0.0.0.0'
 const demands = new WeakMap<KubeObject, Demand>()
+const allocatables = new WeakMap<KubeObject, ReadonlyMap<string, number>>()
+
+function toMilliValues(resources: ResourceList): Map<string, number> {
+  return new Map([...resources].map(([name, quantity]) => [name, milliValue(quantity)]))
+}
 
 function demandOf(pod: KubeObject): Demand {
   return getOrCreate(demands, pod, () => {
@@ -26,10 +31,7 @@ function demandOf(pod: KubeObject): Demand {
     const ports = [...listAt(pod, 'spec', 'containers'), ...sidecars].flatMap(item => listAt(item, 'ports'))
     const portField = at(pod, 'spec', 'hostNetwork') === true ? 'containerPort' : 'hostPort'
     return {
-      requests: new Map([...requests].map(([name, quantity]) => [name, milliValue(quantity)])).set(
-        'pods',
-        1000,
-      ),
+      requests: toMilliValues(requests).set('pods', 1000),
       hostPorts: ports
         .filter(item => numberAt(item, portField))
         .map(item => ({
@@ -56,10 +58,12 @@ export function findShortage(
     if (addresses.some(other => other === address || other === anyAddress || address === anyAddress))
       return "node(s) didn't have free ports for the requested pod ports"
   }
+  const allocatable = getOrCreate(allocatables, node, () =>
+    toMilliValues(resourceListAt(objectOf(node.status), 'allocatable')),
+  )
   for (const [name, requested] of requests) {
-    const allocatable = toQuantity(at(node, 'status', 'allocatable', name))
     const total = used.reduce((sum, item) => sum + (item.requests.get(name) ?? 0), requested)
-    if (requested > 0 && total > (allocatable === null ? 0 : milliValue(allocatable)))
+    if (requested > 0 && total > (allocatable.get(name) ?? 0))
       return name === 'pods' ? 'Too many pods' : `Insufficient ${name}`
   }
   return null

@@ -2,6 +2,8 @@
 
 import { namespaceOf, selectorAt } from '#shared/kinds/index.ts'
 import {
+  at,
+  fieldsOf,
   isSet,
   type KubeObject,
   type LabelSelector,
@@ -94,21 +96,36 @@ function createAffinityFilter(pod: KubeObject, state: SchedulingState): NodeFilt
       : "node(s) didn't match pod affinity rules"
 }
 
-/** The anti-affinity of Pods in other namespaces is not checked, because that needs every Pod of the cluster. */
+/** Whether a Pod spec keeps other Pods out of more than its own node, such as its zone. */
+export function hasWideAntiAffinity(spec: unknown): boolean {
+  return listAt(spec, 'affinity', 'podAntiAffinity', requiredField).some(
+    term => at(term, 'topologyKey') !== 'kubernetes.io/hostname',
+  )
+}
+
+/** Pods on other nodes are checked only in the Pod's own namespace, because the rest needs every Pod of the cluster. */
 function createAntiAffinityFilters(pod: KubeObject, state: SchedulingState): readonly NodeFilter[] {
   const avoid = (pods: readonly KubeObject[], term: unknown, reason: string): NodeFilter => {
     const domains = findDomains(pods, term, state.nodes)
     return node => (isInDomains(node, term, domains) ? reason : null)
   }
+  const avoidExisting = (others: readonly KubeObject[]): readonly NodeFilter[] =>
+    others
+      .filter(({ spec }) => fieldsOf(spec).affinity)
+      .flatMap(other =>
+        termsOf(other, 'podAntiAffinity')
+          .filter(term => matchesTerm(term, other, pod, state))
+          .map(term => avoid([other], term, "node(s) didn't satisfy existing pods anti-affinity rules")),
+      )
   return [
     ...termsOf(pod, 'podAntiAffinity').map(term =>
       avoid(findMatches(term, pod, state), term, "node(s) didn't match pod anti-affinity rules"),
     ),
-    ...state.podsWithAntiAffinity(namespaceOf(pod)).flatMap(other =>
-      termsOf(other, 'podAntiAffinity')
-        .filter(term => matchesTerm(term, other, pod, state))
-        .map(term => avoid([other], term, "node(s) didn't satisfy existing pods anti-affinity rules")),
-    ),
+    ...avoidExisting(state.podsWithAntiAffinity(namespaceOf(pod))),
+    node =>
+      avoidExisting(state.podsOnNode(node.metadata.name))
+        .map(filter => filter(node))
+        .find(Boolean) ?? null,
   ]
 }
 

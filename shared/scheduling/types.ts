@@ -6,7 +6,7 @@ export interface SchedulingState {
   podsOnNode(name: string): readonly KubeObject[]
   /** An empty namespace means all namespaces. */
   selectPods(namespace: string, selector: LabelSelector): readonly KubeObject[]
-  /** The Pods of a namespace that have required anti-affinity. */
+  /** The Pods of a namespace for which `hasWideAntiAffinity` is true. */
   podsWithAntiAffinity(namespace: string): readonly KubeObject[]
   namespaceLabels(name: string): Labels
 }

@@ -12,36 +12,76 @@ const { namespace } = ownedPodRef
 const rounds = 5
 /** 60 Pods on each node. */
 const objectsPerNode = 100
-const drain = { type: 'drain', grace: -1, timeout: 0, deleteEmptyDir: true, deleteUnmanaged: true, podSelector: '' } as const
+const drain = {
+  type: 'drain',
+  grace: -1,
+  timeout: 0,
+  deleteEmptyDir: true,
+  deleteUnmanaged: true,
+  podSelector: '',
+} as const
 
 /** Benchmarks forecasts with 200 webhooks and 300 policies. All applications share one namespace, which is the worst case. */
 export async function benchForecast(): Promise<void> {
   for (const count of [2000, 20_000])
     await withFolder(folder =>
-      withFakeCluster(folder, 0, { applications: count, nodes: count / objectsPerNode, admission: 1, missingBackends: 0 }, session => benchCluster(`forecast.${count}`, session)),
+      withFakeCluster(
+        folder,
+        0,
+        { applications: count, nodes: count / objectsPerNode, admission: 1, missingBackends: 0 },
+        session => benchCluster(`forecast.${count}`, session),
+      ),
     )
 }
 
 async function benchCluster(id: string, session: Session): Promise<void> {
   const { app, client, context } = session
   // Every open window has this stream.
-  await client.open('graph.problems', { context, isBackground: true }).until(({ complete }) => complete, 60_000)
-  const refTo = (group: string, resource: string, round: number) => ({ resource: { group, version: 'v1', resource }, namespace, name: `service-${round + 1}` })
-  const patch = JSON.stringify({ spec: { selector: { tier: 'misspelled' } } })
-  await measure(session, `${id}.selector`, '1000', 1, round => client.call('writes.planPatch', { context, ref: refTo('', 'services', round), kind: 'Service', patch }))
-  await measure(session, `${id}.restart`, '1000', 0, round => client.call('operations.plan', { context, targets: [refTo('apps', 'deployments', round + rounds)], operation: { type: 'restart' } }))
-  await measure(session, `${id}.drain`, '3000', 0, round => client.call('operations.plan', { context, targets: [{ ...refTo('', 'nodes', round), namespace: '', name: `worker-${round + 1}` }], operation: drain }))
+  await client
+    .open('graph.problems', { context, isBackground: true })
+    .until(({ complete }) => complete, 60_000)
+  const refTo = (group: string, resource: string, round: number) => ({
+    resource: { group, version: 'v1', resource },
+    namespace,
+    name: `service-${round + 1}`,
+  })
+  const patch = JSON.stringify([{ op: 'add', path: '/spec/selector/tier', value: 'misspelled' }])
+  await measure(session, `${id}.selector`, '1000', 1, round =>
+    client.call('writes.planPatch', { context, ref: refTo('', 'services', round), kind: 'Service', patch }),
+  )
+  await measure(session, `${id}.restart`, '1000', 0, round =>
+    client.call('operations.plan', {
+      context,
+      targets: [refTo('apps', 'deployments', round + rounds)],
+      operation: { type: 'restart' },
+    }),
+  )
+  await measure(session, `${id}.drain`, '3000', 0, round =>
+    client.call('operations.plan', {
+      context,
+      targets: [{ ...refTo('', 'nodes', round), namespace: '', name: `worker-${round + 1}` }],
+      operation: drain,
+    }),
+  )
 
   await app.monitorEventLoop()
   const start = performance.now()
-  const { risks, gaps } = await client.open('forecast.risks', { context }).until(({ complete }) => complete, 120_000)
+  const { risks, gaps } = await client
+    .open('forecast.risks', { context })
+    .until(({ complete }) => complete, 120_000)
   assert.deepEqual([...risks, ...gaps], [])
   report(`${id}.risks`, performance.now() - start, 'ms')
   report(`${id}.risks.longest-task`, (await app.loopStats()).longestTask, 'ms')
 }
 
 /** Measures from the finished dry runs to the final forecast. Each round changes another object. */
-async function measure({ app, client }: Session, id: string, must: string, breakCount: number, createPlan: (round: number) => Promise<Plan>): Promise<void> {
+async function measure(
+  { app, client }: Session,
+  id: string,
+  must: string,
+  breakCount: number,
+  createPlan: (round: number) => Promise<Plan>,
+): Promise<void> {
   const before = await app.memory()
   const durations: number[] = []
   let longestTask = 0
@@ -49,7 +89,10 @@ async function measure({ app, client }: Session, id: string, must: string, break
     const plan = await createPlan(round)
     await app.monitorEventLoop()
     const start = performance.now()
-    const stream = client.open('impact.ofPlan', { plan: plan.id, steps: plan.steps.map(({ index }) => index) })
+    const stream = client.open('impact.ofPlan', {
+      plan: plan.id,
+      steps: plan.steps.map(({ index }) => index),
+    })
     const { breaks, gaps } = await stream.until(({ state }) => state === 'done', 60_000)
     durations.push(performance.now() - start)
     longestTask = Math.max(longestTask, (await app.loopStats()).longestTask)

@@ -2,7 +2,12 @@
 
 import { expect, it, onTestFinished } from 'vitest'
 import { at, type KubeObject, listAt, matchesLabels, textAt } from '#shared/kube/index.ts'
-import { findNode, requiredField, type SchedulingState } from '#shared/scheduling/index.ts'
+import {
+  findNode,
+  hasWideAntiAffinity,
+  requiredField,
+  type SchedulingState,
+} from '#shared/scheduling/index.ts'
 import { startCluster } from '../cluster/harness/index.ts'
 import { Api, pathOf, retry } from '../support/platform/api.ts'
 import { container, object } from '../support/platform/objects.ts'
@@ -93,7 +98,7 @@ it('finds a node exactly when the scheduler does', async () => {
     nodes,
     podsOnNode: name => pods.filter(pod => at(pod, 'spec', 'nodeName') === name),
     selectPods: (_namespace, selector) => pods.filter(pod => matchesLabels(selector, pod.metadata.labels)),
-    podsWithAntiAffinity: () => pods,
+    podsWithAntiAffinity: () => pods.filter(({ spec }) => hasWideAntiAffinity(spec)),
     namespaceLabels: () => ({}),
   }
   const counts = { scheduled: 0, pending: 0 }

@@ -40,6 +40,7 @@ export function createForecastInput(
       compileWebhook: notCompiled,
       matchesRequest: () => true,
       pendingCount: 0,
+      completedCount: 0,
     },
     decodeCaBundle: createBundleDecoder(),
     getFailingWebhooks: () => new Map(),

@@ -3,6 +3,7 @@ import { LiveView, type SnapshotChecks, type ViewDependencies } from '#main/clus
 import { describeLoadGaps, LiveModel } from '#main/cluster/model/index.ts'
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { Steps } from '#shared/async/index.ts'
+import { pause } from '#shared/async/index.ts'
 import type { ForecastStatus, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
 import { Overlay } from '#shared/overlay/index.ts'
@@ -26,6 +27,8 @@ interface WatchOptions<Value> {
 }
 
 const loadingPauseMs = 5
+const pollMs = 10
+const maxWaitMs = 5000
 const minRefreshPauseMs = 2000
 /** A final result is kept while a newer one loads, but no longer than this. */
 const maxReloadMs = 30_000
@@ -44,7 +47,13 @@ export function watchForecast<Value>(
   const view = new LiveView({ api, watches, clock, notify, getPauseMs: () => pauseMs })
   const liveModel = view.register(new LiveModel(view, clock))
   const admission = view.register(deps.openAdmission(view, overlay))
-  return view.start(async sources => {
+  const closing = new AbortController()
+  const stream = view.start(async sources => {
+    // A workload with half of its Pods loaded seems to need new ones, and placing those is costly.
+    const deadline = clock.elapsed() + maxWaitMs
+    while (!(await liveModel.catchUp()) && clock.elapsed() < deadline && !closing.signal.aborted)
+      await pause(clock, pollMs, closing.signal)
+    if (closing.signal.aborted) return latest
     let durationMs = 0
     const { value, status } = await liveModel.read(deps.sourcesFor(context, sources), null, async model => {
       const startedAt = clock.elapsed()
@@ -56,11 +65,20 @@ export function watchForecast<Value>(
       return result
     })
     const complete = admission.sync() && status.complete
-    pauseMs = complete ? Math.max(minRefreshPauseMs, 50 * durationMs) : Math.max(loadingPauseMs, durationMs)
+    pauseMs = complete
+      ? Math.max(minRefreshPauseMs, 50 * durationMs)
+      : Math.max(loadingPauseMs, durationMs / 4)
     loadingSince = complete ? null : (loadingSince ?? clock.elapsed())
     if (loadingSince === null)
       latest = { ...value, complete, gaps: [...new Set([...describeLoadGaps(status), ...value.gaps])] }
     else if (clock.elapsed() - loadingSince > maxReloadMs) latest = loading
     return latest
   })
+  return {
+    ...stream,
+    close() {
+      closing.abort()
+      stream.close()
+    },
+  }
 }

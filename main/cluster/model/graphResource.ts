@@ -33,6 +33,7 @@ import {
   textAt,
   timeAt,
 } from '#shared/kube/index.ts'
+import { hasWideAntiAffinity } from '#shared/scheduling/index.ts'
 import { truncate } from '#shared/text/index.ts'
 import { extractNetworkSpec } from './networkSpec.ts'
 import { extractFootprint } from './podFootprint.ts'
@@ -96,6 +97,7 @@ export interface GraphResource {
   readonly endpoints: readonly string[]
   /** Null for other kinds. */
   readonly pod: PodState | null
+  readonly hasWideAntiAffinity: boolean
   readonly networkSpec: unknown
   /** Kept only for the few kinds whose fields are read later. */
   readonly object: KubeObject | null
@@ -231,6 +233,7 @@ export function toGraphResource(
             .map(({ pod, addresses }) => pod?.name ?? addresses.join())
         : emptyList,
     pod: kind === podKind ? reuseIfEqual(getPodState(object), previous?.pod) : null,
+    hasWideAntiAffinity: podLabels !== null && kind !== podKind && hasWideAntiAffinity(podSpecOf(object)),
     networkSpec: reuseIfEqual(extractNetworkSpec(kind, object), previous?.networkSpec),
     object: fullObjectKindPattern.test(kind.key) ? object : null,
   }

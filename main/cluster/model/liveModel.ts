@@ -68,6 +68,12 @@ export class LiveModel {
     return { value, status: combineLoadStatus([watchStatus, { complete, unreadable }, ...listStatuses]) }
   }
 
+  /** Indexes the objects that have arrived. Returns whether the graph has all that the last question asked for. */
+  async catchUp(): Promise<boolean> {
+    await this.#loader.update(backgroundSlicer)
+    return !this.#loader.isLoading
+  }
+
   close(): void {
     this.#finder.close()
     this.#loader.close()

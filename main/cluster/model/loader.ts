@@ -98,6 +98,11 @@ export class GraphLoader {
     }
   }
 
+  /** Whether any open watch still waits for its first list. */
+  get isLoading(): boolean {
+    return [...this.#watches.keys()].some(watch => availabilityOf(watch, '') === 'loading')
+  }
+
   get isComplete(): boolean {
     return [...this.#watches.keys()].every(watch => !watch.isUsed || availabilityOf(watch, '') !== 'loading')
   }

@@ -2,9 +2,10 @@
 
 import { createExplanation } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, internKind, toPodOutline } from '#main/cluster/model/index.ts'
+import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { evaluateEviction, getDisruptionsAllowed } from '#shared/apiserver/eviction/pdb.ts'
-import { selectorAt } from '#shared/kinds/index.ts'
-import { at, isSet, type Target, toRef } from '#shared/kube/index.ts'
+import { namespaceOf, selectorAt } from '#shared/kinds/index.ts'
+import { at, isSet, matchesLabels, stringMapAt, type Target, toRef } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
 import type { Outcome } from './outcomes.ts'
@@ -46,9 +47,9 @@ function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boole
   return { ...pdb, object: { ...pdb.object, status } }
 }
 
-export function findProtectedPods({ model }: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
+export function findProtectedPods(cluster: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
   const selector = selectorAt(object, 'spec', 'selector')
-  return selector === null ? [] : [...model.graph.select(ref.namespace, selector)].filter(isActivePod)
+  return selector === null ? [] : cluster.select(ref.namespace, selector).filter(isActivePod)
 }
 
 /** The evictions that do not succeed at once, by Pod ID. `cluster` still has the Pods. */
@@ -58,7 +59,7 @@ export function findHeldEvictions(
 ): ReadonlyMap<string, HeldEviction> {
   const { graph } = cluster.model
   const held = new Map<string, HeldEviction>()
-  const pods = evictions.flatMap(change => graph.get(cluster.linkTo(changedObject(change)).id) ?? [])
+  const pods = evictions.flatMap(change => cluster.find(cluster.linkTo(changedObject(change))) ?? [])
   for (const [namespace, group] of Map.groupBy(pods, pod => pod.namespace)) {
     const all = listPdbs(cluster, namespace).map(pdb =>
       graph.isPlanned(cluster.linkTo(pdb.object).id) || pdb.object.status === undefined
@@ -91,7 +92,21 @@ export function toBudgetOutcome(cluster: ClusterSide, pdb: Target, detail: strin
 
 /** The PDBs that would deny an eviction even if all their Pods were ready. */
 export function findUnsatisfiableBudgets(cluster: ClusterSide, namespace: string): readonly Outcome[] {
-  const all = listPdbs(cluster, namespace).map(pdb => withDerivedStatus(cluster, pdb, true))
+  const changed = cluster.context.changes
+    .map(changedObject)
+    .filter(object => namespaceOf(object) === namespace)
+  const isAffected = (pdb: Target): boolean =>
+    changed.some(
+      object =>
+        object.kind === pdbKind.kind ||
+        matchesLabels(
+          selectorAt(pdb.object, 'spec', 'selector') ?? [],
+          stringMapAt(getWorkloadTemplate(object), 'metadata', 'labels') ?? {},
+        ),
+    )
+  const all = listPdbs(cluster, namespace)
+    .filter(isAffected)
+    .map(pdb => withDerivedStatus(cluster, pdb, true))
   return all.flatMap(pdb => {
     const pod = findProtectedPods(cluster, pdb).find(
       item => isServingPod(item) && item.owners[0]?.kind.kind !== 'DaemonSet',

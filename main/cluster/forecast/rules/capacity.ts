@@ -1,26 +1,27 @@
 import { type GraphResource, linkByName, namespaceKind, podKind } from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { kinds, namespaceOf } from '#shared/kinds/index.ts'
+import { kinds, longRunningWorkloads, namespaceOf } from '#shared/kinds/index.ts'
 import type { Labels } from '#shared/kube/index.ts'
-import { isSet, type KubeObject, type LabelSelector, matchesLabels, textAt } from '#shared/kube/index.ts'
+import { type KubeObject, type LabelSelector, matchesLabels, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
-import { requiredField, type SchedulingState } from '#shared/scheduling/index.ts'
+import { hasWideAntiAffinity, type SchedulingState } from '#shared/scheduling/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { findPodsOnNode, toDeletion } from './removals.ts'
-import { isActivePod, outlineOf } from './workloads.ts'
+import { isActivePod, outlineOf, readWorkload } from './workloads.ts'
 
 /** The room on nodes and in quotas, as Pods stop and start. The differences from `cluster` are kept apart. */
 export class Capacity implements SchedulingState {
   readonly cluster: ClusterSide
   readonly stopped: Set<GraphResource>
   readonly started: KubeObject[]
-  readonly #podsWithAntiAffinity: Map<string, readonly GraphResource[]>
+  /** Lookups in `cluster`, which forks share. */
+  readonly #storedPods: Map<string, readonly GraphResource[]>
 
   constructor(cluster: ClusterSide, base?: Capacity) {
     this.cluster = cluster
     this.stopped = new Set(base?.stopped)
     this.started = [...(base?.started ?? [])]
-    this.#podsWithAntiAffinity = base === undefined ? new Map() : base.#podsWithAntiAffinity
+    this.#storedPods = base === undefined ? new Map() : base.#storedPods
   }
 
   fork(): Capacity {
@@ -36,15 +37,17 @@ export class Capacity implements SchedulingState {
   }
 
   podsOnNode(name: string): readonly KubeObject[] {
-    return this.#merge(findPodsOnNode(this.cluster, name), pod => textAt(pod, 'spec', 'nodeName') === name)
+    return this.#merge(
+      getOrCreate(this.#storedPods, `node|${name}`, () => findPodsOnNode(this.cluster, name)),
+      pod => textAt(pod, 'spec', 'nodeName') === name,
+    )
   }
 
   selectPods(namespace: string, selector: LabelSelector): readonly KubeObject[] {
-    const all = this.cluster.resources(podKind, namespace)
     const pods =
       namespace === ''
-        ? all.filter(({ labels }) => matchesLabels(selector, labels))
-        : [...this.cluster.model.graph.select(namespace, selector)]
+        ? this.cluster.resources(podKind, '').filter(({ labels }) => matchesLabels(selector, labels))
+        : this.cluster.select(namespace, selector)
     return this.#merge(
       pods,
       pod => ['', namespaceOf(pod)].includes(namespace) && matchesLabels(selector, pod.metadata.labels),
@@ -52,12 +55,14 @@ export class Capacity implements SchedulingState {
   }
 
   podsWithAntiAffinity(namespace: string): readonly KubeObject[] {
-    const hasTerms = (pod: unknown): boolean =>
-      isSet(pod, 'spec', 'affinity', 'podAntiAffinity', requiredField)
-    const pods = getOrCreate(this.#podsWithAntiAffinity, namespace, () =>
-      this.cluster.resources(podKind, namespace).filter(({ pod }) => hasTerms(pod)),
+    const { cluster } = this
+    const pods = getOrCreate(this.#storedPods, `antiAffinity|${namespace}`, () =>
+      longRunningWorkloads
+        .flatMap(kind => cluster.resources(kind, namespace))
+        .filter(item => item.hasWideAntiAffinity)
+        .flatMap(({ id }) => readWorkload(cluster, id)?.pods ?? []),
     )
-    return this.#merge(pods, pod => namespaceOf(pod) === namespace && hasTerms(pod))
+    return this.#merge(pods, pod => hasWideAntiAffinity(pod.spec))
   }
 
   namespaceLabels(name: string): Labels {

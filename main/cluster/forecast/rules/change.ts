@@ -87,18 +87,23 @@ function* compareWorkloads({ before, after, workloadIds, blockers }: Settlement)
   const diagnosis = before.diagnose()
   const keyOf = ({ type, explain }: Outcome): string => `${type}|${explain(diagnosis)?.cause.id}`
   const blocksPods = ({ type }: Outcome): boolean => type !== 'deploy'
+  const checksDeploy = !onlyMovesPods(before.context.changes)
   const broken: Outcome[] = []
   const repaired: GraphResource[] = []
   for (const id of [...workloadIds].sort()) {
     if (blockers.has(id) || after.model.graph.get(id) === undefined) continue
-    const risks = yield* findWorkloadRisks(planned, id)
+    const risks = yield* findWorkloadRisks(planned, id, checksDeploy)
     const old = before.model.graph.get(id)
     const cause = old && diagnosis.causeOf(old)
-    const oldRisks = risks.length > 0 || cause ? yield* findWorkloadRisks(current, id) : []
+    const oldRisks = risks.length > 0 || cause ? yield* findWorkloadRisks(current, id, checksDeploy) : []
     broken.push(...risks.filter(risk => !oldRisks.some(item => keyOf(item) === keyOf(risk))))
     if (old && cause && oldRisks.some(blocksPods) && !risks.some(blocksPods)) repaired.push(old)
   }
   return { broken, repaired }
+}
+
+function onlyMovesPods(changes: readonly ObjectChange[]): boolean {
+  return changes.every(change => ['Pod', 'Node'].includes(changedObject(change).kind))
 }
 
 function withoutExisting(outcomes: readonly Outcome[], existing: readonly Outcome[]): readonly Outcome[] {
@@ -127,7 +132,7 @@ function* compareRecovery({ before, after, services }: Settlement): Steps<readon
     kind => kind === 'Namespace' || kind.endsWith('WebhookConfiguration'),
   )
   const changesBackend =
-    changedKinds.some(kind => kind !== 'Pod' && kind !== 'Node') &&
+    !onlyMovesPods(before.context.changes) &&
     listPodWebhookServices(after).some(({ id }) => services.some(service => service.id === id))
   const outcomes = changesMatching || changesBackend ? yield* findUnrecoverable(after) : []
   return outcomes.length === 0 ? [] : withoutExisting(outcomes, yield* findUnrecoverable(before))

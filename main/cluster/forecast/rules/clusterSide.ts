@@ -6,16 +6,26 @@ import {
   type Kind,
   type Link,
   linkByName,
+  podKind,
 } from '#main/cluster/model/index.ts'
 import { getOrCreate, type Steps } from '#shared/async/index.ts'
 import { type Failure, type GroupKind, kindOf, namespaceOf } from '#shared/kinds/index.ts'
-import { at, isEqual, itemsOf, type KubeObject, type ObjectListState } from '#shared/kube/index.ts'
+import {
+  at,
+  isEqual,
+  itemsOf,
+  type KubeObject,
+  type LabelSelector,
+  type ObjectListState,
+  printLabelSelector,
+} from '#shared/kube/index.ts'
 import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
 import type { Side } from './admission.ts'
 import type { ForecastContext } from './context.ts'
 
 type ObjectIndex = ReadonlyMap<string, ReadonlyMap<string, KubeObject>>
 
+const replicaSetKind = internKind({ group: 'apps', kind: 'ReplicaSet' })
 const indexes = new WeakMap<ObjectListState, ObjectIndex>()
 
 export function changedObject({ before, after }: ObjectChange): KubeObject {
@@ -49,10 +59,30 @@ export class ClusterSide {
     return linkByName(this.model, kindOf(object), namespaceOf(object), object.metadata.name)
   }
 
-  /** Like `ClusterModel.find`, but many namespaces share one watch. */
+  /** Like `ClusterModel.find`, but many objects share one watch. */
   find(link: Link): GraphResource | undefined {
-    if (this.context.isClusterWide && !this.model.graph.isPlanned(link.id)) this.model.require(link.kind, '')
+    if (link.selector !== null) return this.select(link.namespace, link.selector)[0]
+    if (!this.model.graph.isPlanned(link.id) && !this.context.mayFilter(link.kind, link.id))
+      this.model.require(link.kind, this.context.scopeOf(link.namespace))
     return this.model.find(link).resources[0]
+  }
+
+  /** The Pods and workloads whose Pod labels match. */
+  select(namespace: string, selector: LabelSelector): readonly GraphResource[] {
+    this.#requireSelected(podKind, namespace, printLabelSelector(selector))
+    return [...this.model.graph.select(namespace, selector)]
+  }
+
+  /** Asks for the Pods of a workload, and for the objects between the two. */
+  requirePods({ kind, namespace, selector }: GraphResource): void {
+    if (kind.kind === 'Deployment') this.#requireSelected(replicaSetKind, namespace, selector)
+    this.#requireSelected(podKind, namespace, kind.kind === 'CronJob' ? 'job-name' : selector)
+  }
+
+  #requireSelected(kind: Kind, namespace: string, labelSelector: string): void {
+    if (this.context.mayFilter(kind, `${namespace}|${labelSelector}`))
+      this.model.require(kind, namespace, () => ({ labelSelector }))
+    else this.model.require(kind, this.context.scopeOf(namespace))
   }
 
   /** An empty namespace means all namespaces. */
@@ -79,7 +109,7 @@ export class ClusterSide {
 
   /** Reads objects by name, until there are so many that one watch of their kind is cheaper. */
   readNamed(link: Pick<Link, 'id' | 'kind' | 'namespace' | 'name'>): KubeObject | undefined {
-    return this.model.graph.isPlanned(link.id) || this.context.mayWatchByName(link)
+    return this.model.graph.isPlanned(link.id) || this.context.mayFilter(link.kind, link.id)
       ? this.model.readObject(link)
       : this.objects(link.kind, link.namespace).get(link.name)
   }

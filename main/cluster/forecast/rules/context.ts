@@ -1,8 +1,8 @@
 import { idOfObject } from '#main/cluster/diagnosis/index.ts'
-import { type ClusterModel, internKind, type Kind, type Link } from '#main/cluster/model/index.ts'
+import { type ClusterModel, internKind, type Kind, podKind } from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import type { ForecastNote } from '#shared/ipc/index.ts'
-import { kinds, workloadKinds } from '#shared/kinds/index.ts'
+import { kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { AdmissionEvidence } from './admission.ts'
 
@@ -28,8 +28,9 @@ export const notPredicted: readonly string[] = [
 
 /** For more namespaces, one watch of each kind is cheaper. */
 const maxNamespaces = 6
-const maxNamedWatches = 4
-const neighborKinds = [...workloadKinds, kinds.service].map(internKind)
+const maxFilteredWatches = 4
+/** Pods and ReplicaSets are numerous, so they load by selector. */
+const neighborKinds = [...primaryWorkloads, kinds.service].map(internKind).filter(kind => kind !== podKind)
 
 /** The state of one computation. */
 export class ForecastContext {
@@ -39,7 +40,7 @@ export class ForecastContext {
   readonly gaps = new Set<string>()
   readonly #notes = new Map<string, ForecastNote>()
   readonly #namespaces = new Set<string>()
-  readonly #namedIds = new Map<Kind, Set<string>>()
+  readonly #filters = new Map<Kind, Set<string>>()
 
   constructor(input: ForecastInput, changes: readonly ObjectChange[] = []) {
     this.input = input
@@ -63,13 +64,14 @@ export class ForecastContext {
     return this.isClusterWide ? '' : namespace
   }
 
-  mayWatchByName({ kind, id }: Pick<Link, 'kind' | 'id'>): boolean {
-    const ids = getOrCreate(this.#namedIds, kind, () => new Set<string>())
-    if (ids.size < maxNamedWatches && !this.isClusterWide) ids.add(id)
-    return ids.has(id)
+  /** The first few names or selectors of a kind get a watch of their own. The others share one. */
+  mayFilter(kind: Kind, key: string): boolean {
+    const keys = getOrCreate(this.#filters, kind, () => new Set<string>())
+    if (keys.size < maxFilteredWatches && !this.isClusterWide) keys.add(key)
+    return keys.has(key)
   }
 
-  /** Asks for the workloads, Pods and Services of these namespaces. An empty name means all namespaces. */
+  /** Asks for the workloads and Services of these namespaces. An empty name means all namespaces. */
   loadNamespaces(namespaces: readonly string[]): void {
     const added = new Set(namespaces.filter(name => !this.#namespaces.has(name)))
     for (const name of added) this.#namespaces.add(name)

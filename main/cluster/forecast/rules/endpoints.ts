@@ -26,9 +26,9 @@ export function selectorOfService({ links }: GraphResource): LabelSelector | nul
 }
 
 /** The Pods and workloads that the Service selects. */
-export function findSelected({ model }: ClusterSide, service: GraphResource): readonly GraphResource[] {
+export function findSelected(cluster: ClusterSide, service: GraphResource): readonly GraphResource[] {
   const selector = selectorOfService(service)
-  return selector === null ? [] : [...model.graph.select(service.namespace, selector)]
+  return selector === null ? [] : cluster.select(service.namespace, selector)
 }
 
 /** The container port that receives the traffic. Undefined if the Pod has no port of that name and protocol. */

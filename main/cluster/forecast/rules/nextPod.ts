@@ -21,6 +21,8 @@ export interface NextPod extends Pick<AdmissionAnswer, 'webhooks' | 'unknownMuta
   readonly pod: KubeObject
   /** Why no such Pod can start, however much room there is. */
   readonly blocker: Explanation | null
+  /** Admission has not answered yet, so this computation will be repeated. */
+  readonly isProvisional: boolean
 }
 
 function ask(
@@ -62,7 +64,7 @@ export function checkNextPod(cluster: ClusterSide, workload: Workload, readsSecr
   const pod = answer?.pod ?? toTemplatePod(workload)
   const missing = findMissingReference(cluster, pod, readsSecrets)
   const blocker = denial === null ? missing : explainPodDenial(cluster, workload, denial, deniedBy)
-  return { pod, blocker, webhooks, unknownMutators, replicaSetMutator }
+  return { pod, blocker, isProvisional: answer === undefined, webhooks, unknownMutators, replicaSetMutator }
 }
 
 export function explainPodDenial(

@@ -10,15 +10,15 @@ import {
   podKind,
 } from '#main/cluster/model/index.ts'
 import { mirrorAnnotation } from '#shared/apiserver/eviction/filters.ts'
-import { isBuiltInGroup, kindOf, kinds, routeKinds } from '#shared/kinds/index.ts'
+import { isBuiltInGroup, kindOf, kinds, routeKinds, workloadKinds } from '#shared/kinds/index.ts'
 import { apiVersionOf, at, fieldsOf, isEqual, listAt } from '#shared/kube/index.ts'
 import { getCrdResources, type ObjectChange } from '#shared/overlay/index.ts'
 import { cordonTaint, isEvictedByTaint } from '#shared/scheduling/index.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
-import { isActivePod, outlineOf } from './workloads.ts'
+import { isActivePod, isControllerKind, outlineOf } from './workloads.ts'
 
 const cascadeKinds = [...commonKinds, ...routeKinds, kinds.endpointSlice].map(internKind)
-const ownedKinds = [kinds.configMap, kinds.secret, kinds.serviceAccount, kinds.volumeClaim]
+const ownedKinds = [...workloadKinds, kinds.configMap, kinds.secret, kinds.serviceAccount, kinds.volumeClaim]
 
 export function toDeletion({ info, namespace, name, uid }: GraphResource): ObjectChange {
   return {
@@ -68,6 +68,8 @@ export function findCascade(
       cluster.context.loadNamespaces([namespace])
       for (const owned of ownedKinds) cluster.resources(owned, namespace)
     }
+    const workload = isControllerKind(kind) ? graph.get(id) : undefined
+    if (workload !== undefined) cluster.requirePods(workload)
     // The garbage collector keeps an object while it has another owner.
     for (const dependent of graph.dependentsOf(id))
       if (dependent.owners.every(owner => goneIds.has(owner.id))) remove(dependent, change)

@@ -11,13 +11,17 @@ import { findReplacementBlocker } from './rollout.ts'
 import { listWorkloads, readWorkload } from './workloads.ts'
 
 /** What would fail at a workload's next Pod replacement or deploy. */
-export function* findWorkloadRisks(capacity: Capacity, id: string): Steps<readonly Outcome[]> {
+export function* findWorkloadRisks(
+  capacity: Capacity,
+  id: string,
+  checksDeploy = true,
+): Steps<readonly Outcome[]> {
   yield
   const workload = readWorkload(capacity.cluster, id)
   if (workload === undefined) return []
   const { resource } = workload
   const replacement = yield* findReplacementBlocker(capacity, workload)
-  const deploy = findDeployBlocker(capacity.cluster, workload)
+  const deploy = checksDeploy ? findDeployBlocker(capacity.cluster, workload) : null
   const outcomes: Outcome[] = []
   if (replacement !== null)
     outcomes.push({

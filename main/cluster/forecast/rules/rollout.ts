@@ -70,6 +70,7 @@ export function* findReplacementBlocker(capacity: Capacity, workload: Workload):
   const { cluster } = capacity
   if (getDesiredCount(workload.object) === 0) return null
   const next = checkNextPod(cluster, workload, false)
+  if (next.isProvisional) return null
   const strategy = getStrategy(cluster, workload, next.pod)
   const outdated = strategy.members.filter(
     (pod, index) =>

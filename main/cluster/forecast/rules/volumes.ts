@@ -4,7 +4,7 @@ import {
   explainMissing,
   toUnlinkedObject,
 } from '#main/cluster/diagnosis/index.ts'
-import { createLink, type Link, linkByName, pvcKind } from '#main/cluster/model/index.ts'
+import { createLink, type Link, linkByName, podKind, pvcKind } from '#main/cluster/model/index.ts'
 import { kinds, namespaceOf, referencesOf, selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
@@ -72,7 +72,9 @@ export class ClaimChecker {
       createExplanation('volume', cluster.find(link) ?? toUnlinkedObject(link), { title })
     if (claim.metadata.deletionTimestamp !== undefined) return explain(`PVC ${link.name} is being deleted`)
     const isInUse = (): boolean =>
-      [...cluster.model.graph.referrersOf(link)].some(pod => isActivePod(pod) && !stopped.has(pod)) ||
+      cluster.model
+        .findReferrers(link, podKind)
+        .resources.some(pod => isActivePod(pod) && !stopped.has(pod)) ||
       started.some(pod => referencesOf(pod).some(item => createLink(cluster.model, item).id === link.id))
     if (listAt(claim, 'spec', 'accessModes').includes('ReadWriteOncePod') && isInUse())
       return explain(`PVC ${link.name} is ReadWriteOncePod, and another Pod uses it`)

@@ -53,6 +53,7 @@ export function hasOwnTemplate({ kind, owners, isFinished }: GraphResource): boo
 /** An empty namespace means all namespaces. */
 export function listWorkloads(cluster: ClusterSide, namespace: string): readonly GraphResource[] {
   cluster.context.loadNamespaces([namespace])
+  cluster.model.require(podKind, cluster.context.scopeOf(namespace))
   return controllerKinds.flatMap(kind => cluster.resources(kind, namespace)).filter(hasOwnTemplate)
 }
 
@@ -70,6 +71,7 @@ export function readWorkload(cluster: ClusterSide, id: string): Workload | undef
   const { graph } = cluster.model
   const resource = graph.get(id)
   if (resource === undefined || resource.isFinished || resource.symptom?.type === 'deleting') return undefined
+  cluster.requirePods(resource)
   const object = cluster.readNamed(resource)
   if (object === undefined || getWorkloadTemplate(object) === undefined) return undefined
   const selector = selectorAt(object, 'spec', 'selector') ?? []

@@ -1,4 +1,4 @@
-import { type GraphResource, linkByName, namespaceKind } from '#main/cluster/model/index.ts'
+import { type GraphResource, linkByName, namespaceKind, podKind } from '#main/cluster/model/index.ts'
 import { getOrCreate, type Steps } from '#shared/async/index.ts'
 import { namespaceOf, podSpecOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
@@ -8,7 +8,7 @@ import { findHeldEvictions, type HeldEviction } from './budgets.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
 import { findReachedWorkloads } from './reach.ts'
 import { findCascade, toDeletion, withCordonTaint } from './removals.ts'
-import { findController, isActivePod, labelOf, outlineOf } from './workloads.ts'
+import { findController, isActivePod, isControllerKind, labelOf, outlineOf } from './workloads.ts'
 
 /** The cluster after writes and garbage collection, before workloads react. */
 export interface AppliedWrites {
@@ -32,6 +32,8 @@ export function* applyWrites(
   const isNetworked = (object: KubeObject): boolean =>
     podSpecOf(object) !== null || ['Pod', 'Service', 'PodDisruptionBudget'].includes(object.kind)
   context.loadNamespaces(given.map(changedObject).filter(isNetworked).map(namespaceOf))
+  for (const link of given.map(change => before.linkTo(changedObject(change))))
+    if (link.kind === podKind || isControllerKind(link.kind)) before.find(link)
   const evictions = given.filter(({ removal }) => removal === 'evict')
   const writes = given.filter(({ removal }) => removal !== 'evict').map(withCordonTaint)
   const written = before.with(writes, side)
