@@ -114,8 +114,8 @@ export class Diagnosis implements RuleContext {
     const { symptom, kind } = resource
     if (symptom?.type === 'deleting') return explainStuckDeletion(resource, symptom, this)
     // The status of a planned object describes its previous spec.
-    if (!isUnhealthy(resource) || this.model.graph.isPlanned(resource.id))
-      return this.#explainBrokenLink(resource)
+    const isStatusStale = this.#predict !== undefined && this.model.graph.isPlanned(resource.id)
+    if (!isUnhealthy(resource) || isStatusStale) return this.#explainBrokenLink(resource)
     if (kind === podKind) return symptom && explainPod(resource, symptom, this)
     // An unhealthy EndpointSlice is diagnosed through its Pods.
     if (kind === endpointSliceKind) return null

@@ -130,13 +130,16 @@ export class ClusterSide {
     return admission.findFailures(model, this.model)
   }
 
-  diagnose(failures: readonly Failure[] = [], predict?: DiagnosisInputs['predict']): Diagnosis {
+  diagnose(
+    failures: readonly Failure[] = [],
+    predict: DiagnosisInputs['predict'] = () => undefined,
+  ): Diagnosis {
     const reports = [{ failures, complete: true, unreadable: [], staleSince: null }]
     return new Diagnosis({
       model: this.model,
       evidence: { reports, trace: () => undefined },
       now: this.context.input.now,
-      ...(predict && { predict }),
+      predict,
     })
   }
 }
