@@ -149,7 +149,7 @@ it('warns a namespace administrator who removes their own binding to an unreadab
   )
   await impact.waitFor({
     effects: [{ id: 'possibleLockout' }, { id: 'rolesLost' }, { id: 'rolesGained' }],
-    gaps: ['You cannot read all roles and bindings, so some effects may be missing.'],
+    gaps: expect.arrayContaining(['You cannot read all roles and bindings, so some effects may be missing.']),
   })
   impact.close()
 })

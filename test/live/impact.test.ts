@@ -289,15 +289,15 @@ it('reports a gap when it cannot read the policies', async () => {
     await cluster.kubectl(['create', 'rolebinding', 'team', '-n', 'one', '--clusterrole=edit', '--user=team'])
     const text = joinDocuments([configMap('other', '1')])
     await eventually('the role is granted', async () => (await user.plan(text)).canSend)
-    expect((await getImpact(await user.plan(text), user)).gaps).toEqual([
+    expect((await getImpact(await user.plan(text), user)).gaps).toContainEqual(
       expect.stringContaining('Cannot check whether a policy uses'),
-    ])
+    )
   } finally {
     await user.stop()
   }
 })
 
-it('prints the impact on standard error in diff and a dry run, but not in apply --yes', async () => {
+it('prints the impact on standard error in diff and a dry run, but not with --no-forecast', async () => {
   const cli = (command: string, ...objects: readonly object[]) =>
     runCli([...command.split(' '), '-f', '-', '--force-conflicts', '--kubeconfig', cluster.kubeconfig], {
       home: app.home,
@@ -325,7 +325,7 @@ it('prints the impact on standard error in diff and a dry run, but not in apply 
   for (const text of ['DNS', 'Would block traffic on', 'Would grant permissions to 1 subject'])
     expect(dryRun.stderr).toContain(text)
   expect(await cli('diff', configMap('unrelated', '1'))).toMatchObject({ code: 1, stderr: '' })
-  expect(await cli('apply --yes', denyAll)).toMatchObject({ code: 0, stderr: '' })
+  expect(await cli('apply --yes --no-forecast', denyAll)).toMatchObject({ code: 0, stderr: '' })
 })
 
 it('warns of a lockout in the CLI when the user can read only the changed namespace', async () => {

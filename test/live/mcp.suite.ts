@@ -55,6 +55,17 @@ const cliWith =
 
 it.each(toolCases)('returns what $command prints', toolCase => expectSameAsCli(mcp, toolCase, cliWith()))
 
+it('plans a deletion and a manifest without a dry run', async () => {
+  const manifest = toManifest({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'planned' } })
+  for (const change of [{ delete: ['secret/password'] }, { manifest }]) {
+    const { texts } = await mcp.call('plan', { ...change, namespace: 'mcp' })
+    expect(JSON.parse(texts[0] ?? '')).toMatchObject({
+      summary: expect.stringContaining('1 change'),
+      rejections: [],
+    })
+  }
+})
+
 it('returns what drift prints', () =>
   expectSameAsCli(mcp, { command: 'drift', args: {}, contains: '"items"' }, cliWith('--snapshot', snapshot)))
 

@@ -90,7 +90,7 @@ async function applyOperation(operation: Operation, target: ObjectRef): Promise<
     30_000,
   )
   expect(unpreviewed).toEqual([])
-  expect(impact).toMatchObject({ state: 'none', effects: [], gaps: [] })
+  expect(impact).toMatchObject({ state: 'done', effects: [], gaps: [] })
   await app.waitForRun(await app.send(plan))
   return changes
 }
@@ -129,7 +129,7 @@ it('reports scaling as unpreviewed if the CRD is forbidden', async () => {
 it('predicts an eviction as a deletion, and a drain as a cordon with the evictions that it sends', async () => {
   const deletion = (name: string): object => ({ before: { kind: 'Pod', metadata: { name } }, after: null })
   expect(await applyOperation({ type: 'evict', grace: 1 }, ref('', 'pods', 'evicted'))).toMatchObject([
-    deletion('evicted'),
+    { ...deletion('evicted'), removal: 'evict' },
   ])
   await eventually('the Pod is deleted', async () => !(await listBarePods()).includes('evicted'))
   const node = ref('', 'nodes', 'node-1', '')

@@ -116,11 +116,6 @@ export const toolCases: readonly ToolCase[] = [
     args: { name: 'password', verb: 'get,list', resource: 'secrets', allNamespaces: true },
     contains: 'system:masters',
   },
-  {
-    command: 'plan --delete secret/password -n mcp',
-    args: { delete: ['secret/password'], namespace },
-    contains: '1 change',
-  },
   { command: 'network -n mcp', args: { namespace }, contains: '"connections"' },
   { command: 'check-upgrade -f -', args: { manifest: toManifest(smallerCrd) }, contains: 'cannotRecreate' },
   { command: 'check-upgrade --to 1.37', args: { to: '1.37' }, contains: '"blockers"' },

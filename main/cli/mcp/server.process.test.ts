@@ -58,7 +58,14 @@ it('offers ten tools, all marked as read-only', async () => {
   for (const { annotations } of tools) expect(annotations).toMatchObject({ readOnlyHint: true })
 })
 
-it.each(toolCases)('returns what $command prints', toolCase =>
+/** Only on a snapshot are the two the same, because the command would send a dry run to a cluster. */
+const planCase = {
+  command: 'plan --delete secret/password -n mcp',
+  args: { delete: ['secret/password'], namespace: 'mcp' },
+  contains: '1 change',
+}
+
+it.each([...toolCases, planCase])('returns what $command prints', toolCase =>
   expectSameAsCli(mcp, toolCase, cliWith('--snapshot a.yaml')),
 )
 
