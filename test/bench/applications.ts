@@ -27,14 +27,23 @@ export function applicationObjects(count: number): readonly SeedObject[] {
 /** Adds nodes, and spreads the Pods among `objects` over them. */
 export function withNodes(objects: readonly SeedObject[], count: number): readonly SeedObject[] {
   if (count === 0) return objects
-  const status = { allocatable: { cpu: '16', memory: '64Gi', pods: '110' }, conditions: [{ type: 'Ready', status: 'True' }] }
+  const status = {
+    allocatable: { cpu: '16', memory: '64Gi', pods: '110' },
+    conditions: [{ type: 'Ready', status: 'True' }],
+  }
   const nodes = Array.from({ length: count }, (_, index) => ({
     resource: { group: '', resource: 'nodes' },
     object: { ...createObject('v1', 'Node', '', `worker-${index}`, null), spec: {}, status },
   }))
   let podCount = 0
-  const schedule = (pod: KubeObject): KubeObject => ({ ...pod, spec: { ...(pod.spec as object), nodeName: `worker-${podCount++ % count}` } })
-  return [...nodes, ...objects.map(item => (item.object.kind === 'Pod' ? { ...item, object: schedule(item.object) } : item))]
+  const schedule = (pod: KubeObject): KubeObject => ({
+    ...pod,
+    spec: { ...(pod.spec as object), nodeName: `worker-${podCount++ % count}` },
+  })
+  return [
+    ...nodes,
+    ...objects.map(item => (item.object.kind === 'Pod' ? { ...item, object: schedule(item.object) } : item)),
+  ]
 }
 
 function application(name: string, isFailing: boolean): readonly KubeObject[] {

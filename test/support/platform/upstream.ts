@@ -34,7 +34,9 @@ function read(file: string): readonly KubeObject[] {
 
 /** The manifests of one project, after `upstreamObjects` has unpacked the archive into `folder`. */
 export function readProject(folder: string, name: string): readonly KubeObject[] {
-  return globSync(join(folder, `platform/${name}/**/*.yaml`)).sort().flatMap(read)
+  return globSync(join(folder, `platform/${name}/**/*.yaml`))
+    .sort()
+    .flatMap(read)
 }
 
 /** Includes what the projects' Jobs and operators would create, and the dashboards that the archive omits. */

@@ -31,7 +31,7 @@ export function listPdbs(cluster: ClusterSide, namespace: string): readonly Targ
 /** The PDB with the status that it has once its workloads are as in `cluster`. Source: kubernetes, pkg/controller/disruption. */
 function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boolean): Target {
   const { spec, metadata } = pdb.object
-  const pods = findProtectedPods(cluster, pdb)
+  const pods = findCoveredPods(cluster, pdb)
   const expectedPods = pods.length
   const currentHealthy = assumeReady ? expectedPods : pods.filter(isServingPod).length
   const desiredHealthy = isSet(spec, 'maxUnavailable')
@@ -47,7 +47,7 @@ function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boole
   return { ...pdb, object: { ...pdb.object, status } }
 }
 
-export function findProtectedPods(cluster: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
+export function findCoveredPods(cluster: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
   const selector = selectorAt(object, 'spec', 'selector')
   return selector === null ? [] : cluster.select(ref.namespace, selector).filter(isActivePod)
 }
@@ -108,7 +108,7 @@ export function findUnsatisfiableBudgets(cluster: ClusterSide, namespace: string
     .filter(isAffected)
     .map(pdb => withDerivedStatus(cluster, pdb, true))
   return all.flatMap(pdb => {
-    const pod = findProtectedPods(cluster, pdb).find(
+    const pod = findCoveredPods(cluster, pdb).find(
       item => isServingPod(item) && item.owners[0]?.kind.kind !== 'DaemonSet',
     )
     const verdict = pod && evaluateEviction(toPodOutline(pod), { all, pendingPods: [], listError: null })

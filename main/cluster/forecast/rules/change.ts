@@ -8,7 +8,7 @@ import { Capacity } from './capacity.ts'
 import { ClusterSide, changedObject } from './clusterSide.ts'
 import { findEndedFailures, findNewFailures, findSettledOutcomes, withDeadlock } from './compare.ts'
 import { ForecastContext, type ForecastInput, notPredicted, type WithGaps } from './context.ts'
-import { findOrphanedFinalizers, findProtectedStorage } from './finalizers.ts'
+import { findOrphanedFinalizers, findStorageInUse } from './finalizers.ts'
 import { compareLinks } from './links.ts'
 import { addNotes } from './notes.ts'
 import { withOrigin } from './origin.ts'
@@ -38,7 +38,7 @@ export function* forecastChange(
   const now = [
     ...findSettledOutcomes(settlement),
     ...links.broken,
-    ...findProtectedStorage(settlement),
+    ...findStorageInUse(settlement),
     ...(finalizers.now ?? []),
   ]
   const later = [

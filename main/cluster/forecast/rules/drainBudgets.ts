@@ -5,7 +5,7 @@ import type { Steps } from '#shared/async/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { kinds, namespaceOf } from '#shared/kinds/index.ts'
 import { fieldsOf, itemsOf, type Target } from '#shared/kube/index.ts'
-import { findProtectedPods, listPdbs, pdbKind } from './budgets.ts'
+import { findCoveredPods, listPdbs, pdbKind } from './budgets.ts'
 import { ClusterSide } from './clusterSide.ts'
 import { ForecastContext, type ForecastInput } from './context.ts'
 import { toEviction } from './removals.ts'
@@ -47,7 +47,7 @@ export function* findBlockingPdbs(input: ForecastInput, scope: string): Steps<Dr
     if (sources.servedApis.mayLackCrds && !sources.servedApis.assumeComplete && !isExported)
       context.gaps.add('The snapshot may not include all pods.')
     const pdbs = listPdbs(cluster, namespace).toSorted((a, b) => a.ref.name.localeCompare(b.ref.name))
-    const protections = pdbs.flatMap(pdb => findProtectedPods(cluster, pdb).map(pod => ({ pdb, pod })))
+    const protections = pdbs.flatMap(pdb => findCoveredPods(cluster, pdb).map(pod => ({ pdb, pod })))
     const byPod = Map.groupBy(protections, ({ pod }) => pod)
     for (const pdb of pdbs) {
       const reason = yield* checkBudget(cluster, pdb, pod => byPod.get(pod)?.map(item => item.pdb) ?? [])
@@ -63,7 +63,7 @@ function* checkBudget(
   pdb: Target,
   pdbsOf: (pod: GraphResource) => readonly Target[],
 ): Steps<string | null> {
-  const pods = findProtectedPods(cluster, pdb)
+  const pods = findCoveredPods(cluster, pdb)
     .filter(pod => isEvictedByDrain(toPodOutline(pod)))
     .sort(byId)
   if (pods.length > 0 && pdb.object.status === undefined) {

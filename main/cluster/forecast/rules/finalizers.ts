@@ -16,7 +16,7 @@ const helperPattern = /webhook|injector|dashboard|exporter/
 const builtInFinalizers = ['foregroundDeletion', 'orphan']
 
 /** Claims and volumes stay Terminating while they are in use. */
-export function findProtectedStorage({ before, after }: Settlement): readonly Outcome[] {
+export function findStorageInUse({ before, after }: Settlement): readonly Outcome[] {
   return before.context.changes.flatMap(({ before: object, after: result }): Outcome | [] => {
     if (
       object === null ||

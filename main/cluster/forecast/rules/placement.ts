@@ -27,7 +27,7 @@ export function startPod(
   if (denial !== null) return explainPodDenial(cluster, workload, denial)
   const { volumes, blocker } = claims.check(pod)
   const result =
-    blocker ?? findSchedulerBlocker(cluster, workload, pod) ?? place(capacity, workload, pod, volumes)
+    blocker ?? findSchedulerBlocker(cluster, workload, pod) ?? chooseNode(capacity, workload, pod, volumes)
   if (typeof result !== 'string') return result
   if (unknownMutators.length > 0 && listQuotas(cluster, namespaceOf(pod)).length > 0)
     cluster.context.gaps.add(
@@ -39,7 +39,7 @@ export function startPod(
 }
 
 /** Returns the node's name, which is empty if it is not known. */
-function place(
+function chooseNode(
   capacity: Capacity,
   { resource }: Workload,
   pod: KubeObject,
