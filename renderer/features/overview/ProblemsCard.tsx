@@ -61,7 +61,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
         <p className="wrapping-row hint-text">
           <CardLink
             to={urlFor.findings(context)}
-          >{`${pluralize(riskCount, 'risk')} in the admission configuration`}</CardLink>
+          >{`${pluralize(riskCount, 'other finding')} in the admission configuration`}</CardLink>
         </p>
       )}
       <ViolationsRow context={context} />

@@ -90,7 +90,7 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
     const deniedRow = rows.filter({ hasText: 'ValidatingAdmissionPolicy no-latest-tag' })
     await expect(deniedRow.getByRole('link', { name: 'Deployment catalog' })).toBeVisible()
     await expect(
-      problems.getByRole('link', { name: /\d+ risks in the admission configuration/ }),
+      problems.getByRole('link', { name: /\d+ other findings in the admission configuration/ }),
     ).toBeVisible()
     await expect(problems).not.toContainText('checking')
     // The sample cluster has no API server metrics.
