@@ -1,7 +1,6 @@
 import type { Command } from 'commander'
 import { type FilesPlan, formatFileError } from '#main/features/writes/text/filePlan.ts'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
-import { podOutcomeMessages } from '#shared/admission/trace/headline.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { UsageError } from './exit.ts'
 import { type InputOptions, noObjectsMessage, readInputFiles, withInputOptions } from './input.ts'
@@ -80,14 +79,10 @@ export async function planManifests(
 }
 
 function printProblems(step: FilesPlan['steps'][number]): void {
-  const { title, warnings, problem, conflicts, pods } = step
+  const { title, warnings, problem, conflicts } = step
   const withLocation = (message: string): string =>
     hangingIndent(formatFileError({ ...step, message: `${title}: ${message}` }))
   for (const warning of warnings) console.error(`warning: ${withLocation(warning)}`)
-  if (pods !== undefined && pods.outcome !== 'allowed') {
-    const level = pods.outcome === 'unknown' ? 'note' : 'warning'
-    console.error(`${level}: ${withLocation(`${podOutcomeMessages[pods.outcome].sentence} ${pods.cause}`)}`)
-  }
   if (problem === undefined) return
   const hasConflicts = problem.kind === 'conflict' && conflicts.length > 0
   console.error(

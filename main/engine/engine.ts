@@ -15,7 +15,6 @@ import {
   createTraceService,
   findAdmissionChanges,
   predictWrites,
-  previewPods,
   readAdmissionRules,
   readLoaded,
   type TraceService,
@@ -284,7 +283,6 @@ function createWriteServices(
     getCachedObject: objects.getCached,
     readManifests: deps.readManifests,
     getAdmissionChanges: (api, request, signal) => findAdmissionChanges(traces, api, request, signal),
-    previewPods: (api, objects, signal) => previewPods(traces, api, objects, signal),
     predictWrites: (api, submitted, signal) => predictWrites(traces, api, submitted, signal),
     predictDeletion: (context, refs, signal) => {
       const operation = {

@@ -1,4 +1,3 @@
-import type { PodOutcome } from '#shared/admission/trace/headline.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId, FieldPath, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
@@ -60,13 +59,6 @@ export interface AttributedChange {
   readonly cause: ChangeCause
 }
 
-/** The predicted admission result for the new Pods of a workload. */
-export interface PodPreview {
-  readonly outcome: PodOutcome
-  /** The API server's message, or what the result depends on. Empty if the Pods are allowed. */
-  readonly cause: string
-}
-
 /**
  * One request in a plan, with its dry-run result. A confirmed `Plan` is executed as a `Run`, and each write
  * is recorded in the history for undo.
@@ -108,8 +100,6 @@ export interface PlanStep {
   readonly isOwnershipOnly?: boolean
   /** Whether the manifest sets `status`, which only the status subresource can change. */
   readonly isStatusIgnored?: boolean
-  /** Set for a manifest of a workload. */
-  readonly pods?: PodPreview
   readonly isUnchanged: boolean
   /** Indices of prerequisite steps, such as creating a namespace or CRD. */
   readonly dependsOn: readonly number[]

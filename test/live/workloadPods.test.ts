@@ -246,7 +246,7 @@ describe('documents that depend on earlier ones', () => {
     )
     const partial = await runGatehouse(['diff', '-f', '-'], [app, coreObject('Namespace', 'new')])
     expect([complete.code, complete.stderr.includes('Pods')], complete.stderr).toEqual([1, false])
-    expect(partial.stderr).toContain('serviceaccount "robot" not found')
+    expect(partial.stderr).toContain('ServiceAccount robot not found')
   })
 })
 

@@ -4,7 +4,7 @@ import { describeLoadGaps, LiveModel } from '#main/cluster/model/index.ts'
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { Steps } from '#shared/async/index.ts'
 import { pause } from '#shared/async/index.ts'
-import type { ForecastStatus, StreamSource } from '#shared/ipc/index.ts'
+import type { ForecastStatus, LoadStatus, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
 import { Overlay } from '#shared/overlay/index.ts'
 import type { OpenAdmissionSession } from './admissionSession.ts'
@@ -69,8 +69,7 @@ export function watchForecast<Value>(
       ? Math.max(minRefreshPauseMs, 50 * durationMs)
       : Math.max(loadingPauseMs, durationMs / 4)
     loadingSince = complete ? null : (loadingSince ?? clock.elapsed())
-    if (loadingSince === null)
-      latest = { ...value, complete, gaps: [...new Set([...describeLoadGaps(status), ...value.gaps])] }
+    if (loadingSince === null) latest = { ...value, complete, gaps: listGaps(status, value.gaps) }
     else if (clock.elapsed() - loadingSince > maxReloadMs) latest = loading
     return latest
   })
@@ -81,4 +80,19 @@ export function watchForecast<Value>(
       stream.close()
     },
   }
+}
+
+/** A user with one namespace cannot read a dozen kinds, which is one fact. */
+function listGaps(status: LoadStatus, others: readonly string[]): readonly string[] {
+  const gaps = new Set([...describeLoadGaps(status), ...others])
+  const forbidden = status.unreadable.filter(({ error }) => error.reason === 'Forbidden')
+  if (forbidden.length < 2) return [...gaps]
+  for (const { error } of forbidden) gaps.delete(error.message)
+  return [
+    `Could not check these kinds everywhere, because you cannot list them: ${forbidden
+      .map(({ kind }) => kind)
+      .sort()
+      .join(', ')}.`,
+    ...gaps,
+  ]
 }

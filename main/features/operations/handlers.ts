@@ -56,8 +56,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
   return {
     'operations.plan': async ({ context, targets, operation }, signal) => {
       const request = await buildPlanRequest(context, targets, operation, signal)
-      const previewPods = ['restart', 'rollBack', 'resume', 'containers'].includes(operation.type)
-      return options.writes.plan(context, { ...request, previewPods }, signal)
+      return options.writes.plan(context, request, signal)
     },
     'operations.denial': async ({ context, type, targets }, signal) =>
       checkOperationAccess(options.contexts.get(context), type, targets, signal),

@@ -5,8 +5,8 @@ import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Consequence, ContextEntry, HandlersOf, Plan, PodPreview, StepPhase } from '#shared/ipc/index.ts'
-import type { ContextId, KubeObject, ManifestRef, ObjectRef, Resource, Target } from '#shared/kube/index.ts'
+import type { Consequence, ContextEntry, HandlersOf, Plan, StepPhase } from '#shared/ipc/index.ts'
+import type { ContextId, KubeObject, ManifestRef, ObjectRef, Resource } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { FilesPlan, PlanFilesOptions } from './text/filePlan.ts'
 import type { ManifestFile } from './text/folders.ts'
@@ -88,8 +88,6 @@ export interface PlannedRequest {
 }
 
 export interface PlanRequest {
-  /** Also predict the admission of the workloads' Pods. */
-  readonly previewPods?: boolean
   readonly title: string
   readonly requests: readonly PlannedRequest[]
   readonly consequences?: readonly Consequence[]
@@ -263,12 +261,6 @@ export interface WritesDependencies {
     write: DryRunWrite,
     signal: AbortSignal,
   ) => Promise<readonly AdmissionChange[]>
-  /** Predicts Pod admission for each workload after the plan is applied. Null for other objects. */
-  readonly previewPods: (
-    api: ApiClient,
-    objects: readonly Pick<Target, 'ref' | 'object'>[],
-    signal: AbortSignal,
-  ) => Promise<readonly (PodPreview | null)[]>
   /** Traces the writes in order, and returns one prediction for each. */
   readonly predictWrites: (
     api: ApiClient,

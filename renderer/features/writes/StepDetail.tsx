@@ -3,7 +3,6 @@ import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Banner, Button, Chip, CodeBlock, Section } from '#renderer/components/ui/index.ts'
-import { podOutcomeMessages } from '#shared/admission/trace/headline.ts'
 import {
   compare,
   diffLines,
@@ -68,7 +67,7 @@ function RequestDetails({
 /** Shows the step's banners, such as errors, immutable fields and server warnings. */
 function StepNotes({ step, linkOptions, isSidePane }: StepDetailProps) {
   const namespace = step.ref?.namespace ?? ''
-  const { problem, immutableChanges, conflicts, warnings, hasDryRun, position, pods } = step
+  const { problem, immutableChanges, conflicts, warnings, hasDryRun, position } = step
   return (
     <>
       {problem !== undefined && (
@@ -84,11 +83,6 @@ function StepNotes({ step, linkOptions, isSidePane }: StepDetailProps) {
             {`Takes ownership of ${group.map(({ field }) => field).join(', ')} from ${managers}.`}
           </Banner>
         ))}
-      {pods !== undefined && pods.outcome !== 'allowed' && (
-        <Banner tone={pods.outcome === 'denied' ? 'bad' : 'unknown'}>
-          {`${podOutcomeMessages[pods.outcome].sentence} ${pods.cause}`}
-        </Banner>
-      )}
       {immutableChanges.map(({ field, before, after }) => (
         <div key={field} className={styles.change}>
           <ValueChange field={field} before={before} after={after} />

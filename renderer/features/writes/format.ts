@@ -1,5 +1,4 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
-import { podOutcomeMessages } from '#shared/admission/trace/headline.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ChangeCause, PlanStep, StepPhase } from '#shared/ipc/index.ts'
 
@@ -52,15 +51,11 @@ export function getStepStatus(
   if (step.immutableChanges.length > 0) return { text: 'immutable field', tone: 'bad' }
   if (step.problem !== undefined) return { text: 'rejected', tone: 'bad' }
   if (blockers.has(step.index)) return { text: 'blocked', tone: 'warning' }
-  const podOutcome = step.pods?.outcome ?? 'allowed'
-  if (podOutcome === 'denied') return { text: podOutcomeMessages.denied.label, tone: 'bad' }
   if (step.conflicts.length > 0) return { text: 'takes ownership', tone: 'warning' }
   if (!step.hasDryRun && step.dependsOn.length > 0) return { text: 'has dependencies', tone: undefined }
   if (!step.hasDryRun) return { text: 'no dry run', tone: 'unknown' }
   if (step.isStatusIgnored) return { text: 'status ignored', tone: 'warning' }
   if (step.isUnchanged) return { text: 'unchanged', tone: undefined }
   if (step.warnings.length > 0) return { text: 'warnings', tone: 'warning' }
-  if (podOutcome !== 'allowed')
-    return { text: `accepted · ${podOutcomeMessages[podOutcome].label}`, tone: 'unknown' }
   return { text: 'accepted', tone: 'good' }
 }

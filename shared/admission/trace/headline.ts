@@ -9,10 +9,10 @@ export function findUnmodeledKind({ steps }: Pick<Trace, 'steps'>): string | nul
   return steps.find(step => step.isUnmodeled === true && step.certainty !== 'observed')?.kind ?? null
 }
 
-export type PodOutcome = 'allowed' | 'denied' | 'mayBeDenied' | 'unknown'
+type PodOutcome = 'allowed' | 'denied' | 'mayBeDenied' | 'unknown'
 
 /** `mayBeDenied`: a step denies the Pod unless an earlier webhook changes it. */
-export function getPodOutcome(podTrace: Trace): PodOutcome {
+function getPodOutcome(podTrace: Trace): PodOutcome {
   if (podTrace.verdict === 'allowed' || podTrace.verdict === 'denied') return podTrace.verdict
   return findPossibleDenial(podTrace) === null && podTrace.status === null ? 'unknown' : 'mayBeDenied'
 }
@@ -62,13 +62,4 @@ export function explainPodOutcome(podTrace: Trace): string {
   ]
   if (names.length > 0) return `Depends on ${names.join(', ')}.`
   return podTrace.gaps[0]?.message ?? unresolvedSteps[0]?.reason ?? ''
-}
-
-export const podOutcomeMessages: Readonly<
-  Record<PodOutcome, { readonly label: string; readonly sentence: string }>
-> = {
-  allowed: { label: 'Pods allowed', sentence: 'New Pods will be allowed.' },
-  denied: { label: 'Pods denied', sentence: 'New Pods will be denied.' },
-  mayBeDenied: { label: 'Pods may be denied', sentence: 'New Pods may be denied.' },
-  unknown: { label: 'Pods unknown', sentence: 'The admission result for new Pods is unknown.' },
 }

@@ -68,6 +68,8 @@ test('the write review warns that the Pods will be denied', async ({ page, open 
   )
   await expect(page.getByText('Draft saved')).toBeVisible()
   await page.keyboard.press('Control+s')
-  await expect(page.getByRole('dialog')).toContainText(/New Pods will be denied\..*"robot" not found/)
+  await expect(page.getByRole('dialog')).toContainText(
+    /could not start new Pods.*ServiceAccount robot not found/,
+  )
   await expectAccessible(page)
 })

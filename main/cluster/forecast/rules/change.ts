@@ -1,5 +1,6 @@
 import { listProblems } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, linkByName, namespaceKind } from '#main/cluster/model/index.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { Forecast } from '#shared/ipc/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
@@ -69,9 +70,16 @@ export function* forecastChange(
     breaks: breaks.map(problem => withOrigin(withDeadlock(problem, settlement), settlement)),
     resolves: problems.filter(({ code }) => !observedCodes.has(code)),
     notes: context.notes,
-    notPredicted,
+    notPredicted: listNotPredicted(settlement),
     gaps: [...context.gaps],
   }
+}
+
+function listNotPredicted({ rollouts }: Settlement): readonly string[] {
+  const names = new Set(rollouts.flatMap(({ next }) => next.webhooks.map(({ name }) => name)))
+  return names.size === 0
+    ? notPredicted
+    : [...notPredicted, `the response of ${formatNameList([...names], 3)} to new Pods`]
 }
 
 function isDeleted({ model }: ClusterSide, { id, namespace, symptom }: GraphResource): boolean {

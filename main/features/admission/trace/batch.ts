@@ -13,8 +13,6 @@ import type { TraceResult, TraceSession } from './traceSession.ts'
 export interface BatchOptions {
   readonly worker: AdmissionWorker
   readonly signal: AbortSignal
-  /** Treats each object as an already admitted workload and traces only the creation of its Pods. */
-  readonly isPodOnly?: boolean
   /** A fixed time for all requests. */
   readonly now?: number
 }

@@ -4,13 +4,12 @@ import { raceWithAbort } from '#main/cluster/session/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
-import { type ContextId, type KubeObject, matchesContextName, numberAt } from '#shared/kube/index.ts'
+import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
 import type { PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
 import { withPredictions } from './predictions.ts'
 import { getReadOnlyWarnings } from './readOnlyWarnings.ts'
-import { parseRequestBody, parseRequestPath } from './request.ts'
 import { createReplicasPathLookup } from './scale.ts'
 import { createSchemaLookup } from './schemas.ts'
 import { type PlannedStep, planStep } from './step.ts'
@@ -60,8 +59,7 @@ export class Plans {
   ): Promise<Plan> {
     const { title, requests, consequences = [], getConsequences, confirmation } = input
     const api = this.#deps.contexts.get(context)
-    const previewed = await this.#planSteps(api, requests, signal)
-    const steps = input.previewPods ? await withPodPreviews(previewed, api, this.#deps, signal) : previewed
+    const steps = await this.#planSteps(api, requests, signal)
     const { isReadOnly } = api.session
     const readOnlyWarnings = getReadOnlyWarnings(
       context,
@@ -236,34 +234,4 @@ function limitPreviewSize(steps: readonly PlannedStep[]): Plan['steps'] {
       remaining -= step.body.length + JSON.stringify([step.live, step.result]).length
     return remaining > 0 ? step : { ...step, body: '', live: null, result: null }
   })
-}
-
-/** Adds a prediction of whether the Pods will be admitted to each step that writes a workload. */
-async function withPodPreviews(
-  steps: readonly PlannedStep[],
-  api: ApiClient,
-  deps: WritesDependencies,
-  signal: AbortSignal,
-): Promise<readonly PlannedStep[]> {
-  const writes = steps.flatMap(planned => {
-    const { ref } = planned.step
-    const object = getObjectForPodPreview(planned)
-    return ref === null || object === null ? [] : [{ planned, ref, object }]
-  })
-  const previews = await deps.previewPods(api, writes, signal)
-  const byStep = new Map(writes.map(({ planned }, index) => [planned, previews[index]]))
-  return steps.map(planned => {
-    const pods = byStep.get(planned)
-    return pods ? { ...planned, step: { ...planned.step, pods } } : planned
-  })
-}
-
-/** Returns the object that a step would store, or null if the step cannot affect new Pods. */
-function getObjectForPodPreview({ step, request, live, result }: PlannedStep): KubeObject | null {
-  if (step.problem !== undefined || step.isUnchanged || step.isOwnershipOnly) return null
-  if (step.method === 'DELETE' || parseRequestPath(request)?.subresource !== '') return null
-  // Ignore new webhook configurations: they are applied last, and their Services have no endpoints yet.
-  if (live === null && step.kind.endsWith('WebhookConfiguration')) return null
-  const object = result ?? (live === null ? (parseRequestBody(request) as KubeObject | null) : null)
-  return numberAt(object, 'spec', 'replicas') === 0 ? null : object
 }

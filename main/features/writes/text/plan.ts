@@ -114,7 +114,6 @@ async function buildPlanInput(
       title: `Patch ${patch.objectLabel} in ${contextLabel}`,
       requests: [request],
       getConsequences: getManifestConsequences,
-      previewPods: true,
     }
   }
   const defaultNamespace = params.namespace || deps.defaultNamespaceOf(context) || 'default'
@@ -134,7 +133,6 @@ async function buildPlanInput(
     title: formatTitle(subject ?? pluralize(planned.length, 'object'), contextLabel),
     requests,
     getConsequences: getManifestConsequences,
-    previewPods: true,
     consequences: [
       ...(draftMetadata?.notes ?? []).map(toWarning),
       // Skip the rename check on a partial retry, which may exclude the opened object.
