@@ -5,6 +5,7 @@ export {
   isEvictedByTaint,
   matchesNodeAffinity,
   requiredField,
+  selectNodeByName,
   tolerates,
   toleratesNode,
 } from './nodeRules.ts'

@@ -89,3 +89,7 @@ function matchesAll(requirements: readonly unknown[], labels: Labels | undefined
     )
   })
 }
+
+export function selectNodeByName(name: string): object {
+  return { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [name] }] }] }
+}

@@ -32,8 +32,11 @@ export function listPdbs(cluster: ClusterSide, namespace: string): readonly Targ
 function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boolean): Target {
   const { spec, metadata } = pdb.object
   const pods = findCoveredPods(cluster, pdb)
-  const expectedPods = pods.length
-  const currentHealthy = assumeReady ? expectedPods : pods.filter(isServingPod).length
+  // Only an integer minAvailable counts Pods without a controller.
+  const expectedPods = pods.filter(
+    ({ pod }) => pod?.hasController || typeof at(spec, 'minAvailable') === 'number',
+  ).length
+  const currentHealthy = assumeReady ? pods.length : pods.filter(isServingPod).length
   const desiredHealthy = isSet(spec, 'maxUnavailable')
     ? Math.max(0, expectedPods - scaleCount(at(spec, 'maxUnavailable'), expectedPods, Math.ceil))
     : scaleCount(at(spec, 'minAvailable') ?? '100%', expectedPods, Math.ceil)
@@ -41,7 +44,7 @@ function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boole
     expectedPods,
     currentHealthy,
     desiredHealthy,
-    disruptionsAllowed: Math.max(0, currentHealthy - desiredHealthy),
+    disruptionsAllowed: expectedPods === 0 ? 0 : Math.max(0, currentHealthy - desiredHealthy),
     observedGeneration: metadata.generation,
   }
   return { ...pdb, object: { ...pdb.object, status } }
@@ -112,6 +115,6 @@ export function findUnsatisfiableBudgets(cluster: ClusterSide, namespace: string
       item => isServingPod(item) && item.owners[0]?.kind.kind !== 'DaemonSet',
     )
     const verdict = pod && evaluateEviction(toPodOutline(pod), { all, pendingPods: [], listError: null })
-    return verdict?.type === 'unsatisfiable' ? toBudgetOutcome(cluster, pdb, verdict.text) : []
+    return verdict && verdict.type !== 'allowed' ? toBudgetOutcome(cluster, pdb, verdict.text) : []
   })
 }

@@ -28,6 +28,11 @@ export class Capacity implements SchedulingState {
     return new Capacity(this.cluster, this)
   }
 
+  adopt(fork: Capacity): void {
+    for (const pod of fork.stopped) this.stopped.add(pod)
+    this.started.push(...fork.started.slice(this.started.length))
+  }
+
   get changes(): readonly ObjectChange[] {
     return [...[...this.stopped].map(toDeletion), ...this.started.map(after => ({ before: null, after }))]
   }

@@ -52,12 +52,68 @@ const summarize = ({ when, code, affected }: Break) =>
 
 function forecast(objects: readonly KubeObject[], ...changes: ObjectChange[]) {
   const result = runSteps(forecastChange(createForecastInput([...base, ...objects], changes), changes))
-  expect(result.gaps).toEqual([])
   return {
     ...result,
-    summary: [...result.breaks.map(summarize), ...result.notes.map(({ code }) => `note ${code}`)],
+    summary: [
+      ...result.breaks.map(summarize),
+      ...result.notes.map(({ code }) => `note ${code}`),
+      ...result.gaps.map(() => 'gap'),
+    ],
   }
 }
+
+const withPods = (objects: KubeObject[], path: string, value: unknown) =>
+  objects.map(item => (item.kind === 'Pod' ? set(item, path, value).after! : item))
+const crashing = {
+  phase: 'Running',
+  containerStatuses: [{ name: 'app', state: { waiting: { reason: 'CrashLoopBackOff' } } }],
+}
+const besideWeb = {
+  podAffinity: {
+    requiredDuringSchedulingIgnoredDuringExecution: [
+      { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'web' } } },
+    ],
+  },
+}
+const report = (key: string) =>
+  object('batch/v1', 'CronJob', 'shop/report', {
+    spec: {
+      schedule: '@daily',
+      jobTemplate: {
+        spec: {
+          template: {
+            spec: {
+              restartPolicy: 'Never',
+              containers: [
+                {
+                  name: 'app',
+                  image: 'app',
+                  env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'login', key } } }],
+                },
+              ],
+            },
+          },
+        },
+      },
+    },
+  })
+const job = (backoffLimit: number): KubeObject[] =>
+  JSON.parse(
+    JSON.stringify(
+      running('Job', 'shop/migrate', ['n1'], { spec: { backoffLimit }, pod: { restartPolicy: 'Never' } }),
+    ).replaceAll('apps/v1', 'batch/v1'),
+  )
+const withDisk = [
+  ...web(
+    { pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } },
+    'Deployment',
+    ['n1'],
+  ),
+  object('v1', 'PersistentVolumeClaim', 'shop/data', { spec: { volumeName: 'disk' } }),
+  object('v1', 'PersistentVolume', 'disk', {
+    spec: { accessModes: ['ReadWriteOnce'], csi: { driver: 'disk.example.com' } },
+  }),
+]
 
 type Scenario = [
   string,
@@ -95,7 +151,7 @@ it.each<Scenario>([
   [
     'a Pod that needs an autoscaled node',
     [...web(), object('v1', 'ConfigMap', 'kube-system/cluster-autoscaler-status')],
-    item => [set(item, cpu, '5')],
+    item => [set(item, 'spec.replicas', 9)],
     ['note capacity'],
   ],
   ['replicas that just fit', web(recreate), item => [set(item, 'spec.replicas', 8)], []],
@@ -146,6 +202,114 @@ it.each<Scenario>([
     () => [set(n1, 'metadata.labels.disk', 'hdd')],
     ['now scheduling DaemonSet,Ingress,Service'],
   ],
+  [
+    'a Pod that fits no autoscaled node',
+    [...web(), object('v1', 'ConfigMap', 'kube-system/cluster-autoscaler-status')],
+    item => [set(item, cpu, '5')],
+    ['note capacity', 'gap'],
+  ],
+  [
+    'a Pod on Fargate',
+    withPods(web(), 'spec.schedulerName', 'fargate-scheduler'),
+    item => [set(item, cpu, '5')],
+    ['note capacity'],
+  ],
+  [
+    'preemption',
+    withPods(web(onSsd), 'spec.priority', -1),
+    () => [
+      create(
+        running('StatefulSet', 'shop/big', ['n1'], {
+          ...onSsd,
+          app: { resources: { requests: { cpu: '4' } } },
+        })[0],
+      ),
+    ],
+    ['gap'],
+  ],
+  [
+    'the ConfigMap of a Pod without a template',
+    web().slice(1),
+    () => [remove(settings)],
+    ['later missing Pod'],
+  ],
+  [
+    'a reference that only an old revision has',
+    web({ spec: { paused: true } }),
+    item => [set(item, 'spec.template.spec.containers.0.env', []), remove(settings)],
+    ['later missing Deployment'],
+  ],
+  [
+    'a label that is set at run time',
+    withPods(web({ labels: {} }), 'metadata.labels.tier', 'front'),
+    item => [set(item, cpu, '500m')],
+    [],
+  ],
+  [
+    'a StatefulSet that waits for a failing Pod',
+    withPods(web({}, 'StatefulSet'), 'status', crashing),
+    item => [set(item, cpu, '500m')],
+    ['now unreadyPod StatefulSet'],
+  ],
+  [
+    'a wrong Secret key in a CronJob',
+    [report('a'), object('v1', 'Secret', 'shop/login', { data: { a: '' } })],
+    before => [{ before, after: report('b') }],
+    ['later key CronJob'],
+  ],
+  [
+    'a full quota that gets smaller',
+    [quota({ pods: '2' }), ...web()],
+    item => [set(item, 'spec.hard.pods', '0')],
+    ['later quota Deployment'],
+  ],
+  [
+    'a workload that waits for another new one',
+    [],
+    () =>
+      [running('Deployment', 'shop/agent', ['n1'], { pod: { affinity: besideWeb } })[0], web()[0]].map(
+        create,
+      ),
+    [],
+  ],
+  ['evicting a Job without retries', job(0), (_, all) => drain(all), ['now backoffLimit Job']],
+  ['evicting a Job with retries', job(1), (_, all) => drain(all), []],
+  [
+    'a surge Pod that cannot attach its volume',
+    withDisk,
+    item => [set(item, cpu, '4')],
+    ['now volume Deployment'],
+  ],
+  [
+    'defaults that only some replicas fit',
+    web({ app: { ports: app.ports } }, 'Deployment', Array(10).fill('n1')),
+    () => [
+      create(
+        object('v1', 'LimitRange', 'shop/defaults', {
+          spec: { limits: [{ type: 'Container', defaultRequest: { cpu: '2' } }] },
+        }),
+      ),
+    ],
+    ['later scheduling Deployment'],
+  ],
+  [
+    'a root user with runAsNonRoot',
+    web(),
+    item => [set(item, 'spec.template.spec.securityContext', { runAsNonRoot: true, runAsUser: 0 })],
+    ['now start Deployment'],
+  ],
+  [
+    'a new readiness gate',
+    web(),
+    item => [set(item, 'spec.template.spec.readinessGates', [{ conditionType: 'a' }])],
+    ['gap'],
+  ],
+  [
+    'deleting the only node of a DaemonSet',
+    running('DaemonSet', 'shop/agent', ['n1'], onSsd),
+    () => [remove(n1)],
+    [],
+  ],
   ['a cordon under a DaemonSet', web({}, 'DaemonSet', ['n1', 'n2']), () => drain([]), []],
 ])('predicts %s', (_title, objects, toChanges, expected) => {
   expect(forecast(objects, ...toChanges(objects[0]!, objects)).summary).toEqual(expected)
@@ -181,7 +345,8 @@ describe('the cluster as it is', () => {
 
   it.each([
     [[], []],
-    [[quota({ pods: '2' })], ['Deployment web could not replace its Pods']],
+    [[quota({ pods: '2' })], ['Deployment web could not finish a rolling update']],
+    [[quota({ pods: '1' })], ['Deployment web could not replace its Pods']],
     [enforce('never', 'deployments', 'false'), ['Deployment web could not be deployed again']],
   ])('lists the risks of case %#', (objects, titles) => {
     expect(runSteps(forecastRisks(inputOf(...web(), ...objects))).risks.map(({ title }) => title)).toEqual(

@@ -15,10 +15,11 @@ import { addNotes } from './notes.ts'
 import { withOrigin } from './origin.ts'
 import { type Comparison, type Outcome, observedCodes, toBreaks } from './outcomes.ts'
 import { findUnrecoverable, listPodWebhookServices } from './recovery.ts'
+import { findBrokenRestarts } from './references.ts'
 import { findWorkloadRisks } from './risks.ts'
 import { type Settlement, settle } from './settle.ts'
 import { findFrozenServices } from './traffic.ts'
-import { isControllerKind } from './workloads.ts'
+import { isControllerKind, readWorkload } from './workloads.ts'
 
 /** Compares the problems that the cluster would have after the changes with those that it has now. */
 export function* forecastChange(
@@ -44,6 +45,7 @@ export function* forecastChange(
   ]
   const later = [
     ...workloads.broken,
+    ...findBrokenRestarts(settlement),
     ...findFrozenServices(settlement),
     ...compareBudgets(settlement),
     ...(finalizers.later ?? []),
@@ -104,8 +106,17 @@ function* compareWorkloads({ before, after, workloadIds, blockers }: Settlement)
     const old = before.model.graph.get(id)
     const cause = old && diagnosis.causeOf(old)
     const oldRisks = risks.length > 0 || cause ? yield* findWorkloadRisks(current, id, checksDeploy) : []
-    broken.push(...risks.filter(risk => !oldRisks.some(item => keyOf(item) === keyOf(risk))))
-    if (old && cause && oldRisks.some(blocksPods) && !risks.some(blocksPods)) repaired.push(old)
+    broken.push(
+      ...risks.filter(
+        risk =>
+          !oldRisks.some(
+            item => keyOf(item) === keyOf(risk) || (item.type === 'replace' && risk.type === 'surge'),
+          ),
+      ),
+    )
+    const isWaiting =
+      risks.some(blocksPods) || readWorkload(after, id)?.pods.some(({ pod }) => pod?.phase === 'Pending')
+    if (old && cause && oldRisks.some(blocksPods) && !isWaiting) repaired.push(old)
   }
   return { broken, repaired }
 }

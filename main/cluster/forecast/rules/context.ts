@@ -1,8 +1,8 @@
 import { idOfObject } from '#main/cluster/diagnosis/index.ts'
-import { type ClusterModel, internKind, type Kind, podKind } from '#main/cluster/model/index.ts'
+import { type ClusterModel, internKind, type Kind, linkByName, podKind } from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import type { ForecastNote } from '#shared/ipc/index.ts'
-import { kinds, primaryWorkloads } from '#shared/kinds/index.ts'
+import { kindOf, kinds, namespaceOf, primaryWorkloads } from '#shared/kinds/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { AdmissionEvidence } from './admission.ts'
 
@@ -21,7 +21,7 @@ export type WithGaps<Value> = Value & { readonly gaps: readonly string[] }
 export const notPredicted: readonly string[] = [
   'image pulls',
   'crashes and probes',
-  'volume attachment',
+  'volume and device attachment',
   'operators',
   'webhook responses',
 ]
@@ -41,10 +41,28 @@ export class ForecastContext {
   readonly #notes = new Map<string, ForecastNote>()
   readonly #namespaces = new Set<string>()
   readonly #filters = new Map<Kind, Set<string>>()
+  #changesById: ReadonlyMap<string, ObjectChange> | undefined
 
   constructor(input: ForecastInput, changes: readonly ObjectChange[] = []) {
     this.input = input
     this.changes = changes
+  }
+
+  findChange(id: string): ObjectChange | undefined {
+    this.#changesById ??= new Map(
+      this.changes.flatMap(change => {
+        const object = change.after ?? change.before
+        return object === null
+          ? []
+          : [
+              [
+                linkByName(this.input.model, kindOf(object), namespaceOf(object), object.metadata.name).id,
+                change,
+              ] as const,
+            ]
+      }),
+    )
+    return this.#changesById.get(id)
   }
 
   get notes(): readonly ForecastNote[] {

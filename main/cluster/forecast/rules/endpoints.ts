@@ -13,7 +13,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
-import { isServingPod } from './workloads.ts'
+import { isActivePod, isServingPod } from './workloads.ts'
 
 export interface PortEndpoints {
   readonly port: unknown
@@ -40,12 +40,19 @@ export function resolveTarget(port: unknown, { pod }: GraphResource): number | u
   )?.number
 }
 
+export function findPublishedPods(cluster: ClusterSide, service: GraphResource): readonly GraphResource[] {
+  const includesUnready = at(service.networkSpec, 'publishNotReadyAddresses') === true
+  return findSelected(cluster, service).filter(
+    item => isServingPod(item) || (includesUnready && isActivePod(item) && item.pod?.phase === 'Running'),
+  )
+}
+
 export function findEndpoints(
   cluster: ClusterSide,
   service: GraphResource | undefined,
 ): readonly PortEndpoints[] {
   if (service === undefined) return []
-  const pods = findSelected(cluster, service).filter(isServingPod)
+  const pods = findPublishedPods(cluster, service)
   const ports = listAt(service.networkSpec, 'ports')
   // A headless Service needs no ports.
   if (ports.length === 0) return [{ port: {}, pods }]

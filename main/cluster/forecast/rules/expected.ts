@@ -34,6 +34,7 @@ const secretSources: readonly SecretSource[] = [
   { group: 'secrets.hashicorp.com', kind: 'VaultStaticSecret', path: ['spec', 'destination', 'name'] },
   { group: 'secrets.hashicorp.com', kind: 'VaultDynamicSecret', path: ['spec', 'destination', 'name'] },
 ]
+const providerClassKind = { group: 'secrets-store.csi.x-k8s.io', kind: 'SecretProviderClass' }
 const issuerAnnotations = [
   'cert-manager.io/issuer',
   'cert-manager.io/cluster-issuer',
@@ -76,6 +77,16 @@ export function arePodsExpected(cluster: ClusterSide, service: GraphResource): b
   return true
 }
 
+/** Whether the plan changes the object from which a controller fills this Secret. Adds a gap if so. */
+export function areKeysExpected(cluster: ClusterSide, link: Link): boolean {
+  const source = findSecretSource(cluster, link)
+  if (source === undefined || !cluster.model.graph.isPlanned(source.id)) return false
+  cluster.context.gaps.add(
+    `The keys of ${labelOf(link)} were not checked, because ${labelOf(source)} changes too.`,
+  )
+  return true
+}
+
 function listWritten({ context }: ClusterSide): readonly KubeObject[] {
   return context.changes.flatMap(({ after }) => after ?? [])
 }
@@ -85,6 +96,12 @@ function findSecretSource(cluster: ClusterSide, { kind, namespace, name }: Link)
   const sources = secretSources.flatMap(source =>
     [...cluster.objects(source, namespace).values()].filter(
       object => (textAt(object, ...source.path) || object.metadata.name) === name,
+    ),
+  )
+  const providers = [...cluster.objects(providerClassKind, namespace).values()]
+  sources.push(
+    ...providers.filter(object =>
+      listAt(object, 'spec', 'secretObjects').some(item => at(item, 'secretName') === name),
     ),
   )
   const requestsCertificate = (object: KubeObject): boolean =>
@@ -99,9 +116,7 @@ function findSecretSource(cluster: ClusterSide, { kind, namespace, name }: Link)
 
 /** The custom resource that controlled a deleted object, if it stays. */
 function findOwner(cluster: ClusterSide, { id }: Link): Link | undefined {
-  const deleted = cluster.context.changes.find(
-    ({ before }) => before !== null && cluster.linkTo(before).id === id,
-  )?.before
+  const deleted = cluster.context.findChange(id)?.before
   const owner = deleted && mainOwner(deleted)
   if (!deleted || !owner?.isController || isBuiltInGroup(owner.kind.group)) return undefined
   const link = linkByName(cluster.model, owner.kind, namespaceOf(deleted), owner.name)

@@ -4,7 +4,7 @@ import {
   explainCreateFailure,
   stripErrorPrefix,
 } from '#main/cluster/diagnosis/index.ts'
-import { byId, podKind } from '#main/cluster/model/index.ts'
+import { podKind } from '#main/cluster/model/index.ts'
 import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { type KubeObject, objectOf } from '#shared/kube/index.ts'
@@ -12,9 +12,10 @@ import { createPodOwner } from '#shared/policy/audit/nextPod.ts'
 import type { AdmissionAnswer, AdmissionQuestion } from './admission.ts'
 import type { Capacity } from './capacity.ts'
 import type { ClusterSide } from './clusterSide.ts'
+import { findKubeletRejection } from './kubelet.ts'
 import { findQuotaDenial } from './quotas.ts'
 import { findMissingReference } from './references.ts'
-import { isActivePod, type Workload } from './workloads.ts'
+import { listOwnedPods, type Workload } from './workloads.ts'
 
 /** The Pod that a workload's controller would create next. */
 export interface NextPod extends Pick<AdmissionAnswer, 'webhooks' | 'unknownMutators' | 'replicaSetMutator'> {
@@ -30,12 +31,8 @@ function ask(
   type: AdmissionQuestion['type'],
   { object, resource }: Workload,
 ): AdmissionAnswer | undefined {
-  const stored = context.input.model.graph
   // The stored Pods are still a sample if the plan removes them.
-  const sample = [...stored.dependentsOf(resource.id)]
-    .flatMap(child => (child.kind === podKind ? child : stored.childrenOf(child)))
-    .filter(isActivePod)
-    .sort((a, b) => b.created - a.created || byId(a, b))[0]
+  const [sample] = listOwnedPods(context.input.model, resource)
   const answer = context.input.admission.admit({
     type,
     side,
@@ -62,7 +59,8 @@ export function checkNextPod(cluster: ClusterSide, workload: Workload, readsSecr
     replicaSetMutator = null,
   } = answer ?? {}
   const pod = answer?.pod ?? toTemplatePod(workload)
-  const missing = findMissingReference(cluster, pod, readsSecrets)
+  const missing =
+    findMissingReference(cluster, pod, readsSecrets) ?? findKubeletRejection(cluster, workload, pod)
   const blocker = denial === null ? missing : explainPodDenial(cluster, workload, denial, deniedBy)
   return { pod, blocker, isProvisional: answer === undefined, webhooks, unknownMutators, replicaSetMutator }
 }

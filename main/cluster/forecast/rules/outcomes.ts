@@ -14,7 +14,16 @@ import { isControllerKind, labelOf } from './workloads.ts'
 
 /** What is predicted for one object. The diagnosis groups outcomes by their root cause. */
 export interface Outcome {
-  readonly type: 'rollout' | 'replace' | 'run' | 'deploy' | 'endpoints' | 'route' | 'other'
+  readonly type:
+    | 'rollout'
+    | 'replace'
+    | 'run'
+    | 'surge'
+    | 'restart'
+    | 'deploy'
+    | 'endpoints'
+    | 'route'
+    | 'other'
   readonly resource: GraphResource
   /** A few words for the object's card, such as `2 endpoints → 0`. */
   readonly status: string
@@ -52,12 +61,16 @@ const titles: readonly (readonly [Outcome['type'], (subject: string, isPlural: b
       isPlural ? `${subject} could not replace their Pods` : `${subject} could not replace its Pods`,
   ],
   ['run', subject => `${subject} could not run`],
+  ['surge', subject => `${subject} could not finish a rolling update`],
+  ['restart', subject => `${subject} could not restart`],
   ['deploy', subject => `${subject} could not be deployed again`],
 ]
 const stepOrder: readonly Outcome['type'][] = [
   'rollout',
   'replace',
   'run',
+  'surge',
+  'restart',
   'deploy',
   'other',
   'endpoints',

@@ -1,15 +1,15 @@
 import { createExplanation, type Explanation, explainUnscheduled } from '#main/cluster/diagnosis/index.ts'
 import { linkByName, nodeNameOf, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { kinds, namespaceOf, podSpecOf } from '#shared/kinds/index.ts'
-import { at, fieldsOf, isEqual, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { kinds, namespaceOf } from '#shared/kinds/index.ts'
+import { at, fieldsOf, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { findNode, requiredField } from '#shared/scheduling/index.ts'
 import type { Capacity } from './capacity.ts'
-import type { ClusterSide } from './clusterSide.ts'
+import { ClusterSide } from './clusterSide.ts'
 import { explainPodDenial, type NextPod } from './nextPod.ts'
 import { findQuotaDenial, listQuotas } from './quotas.ts'
 import type { ClaimChecker } from './volumes.ts'
-import { labelOf, type Workload } from './workloads.ts'
+import { labelOf, listAddedItems, listOwnedPods, type Workload } from './workloads.ts'
 
 const defaultScheduler = 'default-scheduler'
 const autoscalerKinds = [{ group: 'karpenter.sh', kind: 'NodePool' }]
@@ -53,34 +53,58 @@ function chooseNode(
     return ''
   }
   const placement = findNode(pod, volumes, capacity)
-  const addNote = (title: string, detail: string): void =>
-    context.addNote({ code: 'capacity', object: toLinkedObject(resource), title, detail })
   if (placement.node !== null) {
     if (placement.needsPreemption)
-      addNote(
-        `New Pods of ${labelOf(resource)} preempt other Pods`,
-        'No node has room for them until Pods with a lower priority are evicted.',
+      context.gaps.add(
+        `New Pods of ${labelOf(resource)} fit only by preempting Pods with a lower priority. The effect on those was not checked.`,
       )
     return placement.node
+  }
+  const addNote = (detail: string): void =>
+    context.addNote({
+      code: 'capacity',
+      object: toLinkedObject(resource),
+      title: `New Pods of ${labelOf(resource)} need a new node`,
+      detail: `${detail} ${placement.message}`,
+    })
+  if (
+    listOwnedPods(context.input.model, resource).some(
+      item => at(item.pod, 'spec', 'schedulerName') === 'fargate-scheduler',
+    )
+  ) {
+    addNote('Fargate starts one for each Pod.')
+    return ''
   }
   if (isPinned(pod, volumes) || !isAutoscaled(cluster)) {
     const { cause } = explainUnscheduled(resource, { message: placement.message, since: 0 })
     // With several reasons, the one that a title would name is often not the one that changed.
     return { cause: { ...cause, title: 'No node fits the new Pods' } }
   }
-  addNote(
-    `New Pods of ${labelOf(resource)} need a new node`,
-    `The node autoscaler must add one. ${placement.message}`,
-  )
+  addNote('The node autoscaler must add one.')
+  const emptyNodes = {
+    nodes: new ClusterSide(context).objects(kinds.node, ''),
+    podsOnNode: () => [],
+    selectPods: () => [],
+    podsWithAntiAffinity: () => [],
+    namespaceLabels: () => ({}),
+  }
+  if (findNode(pod, volumes, emptyNodes).node === null)
+    context.gaps.add(
+      `New Pods of ${labelOf(resource)} fit no current type of node. Could not check whether the autoscaler offers another.`,
+    )
   return ''
 }
 
 /** Whether the Pod needs one particular node, so that a new node does not help. */
 function isPinned(pod: KubeObject, volumes: readonly KubeObject[]): boolean {
+  const volumeKeys = volumes
+    .flatMap(volume => listAt(volume, 'spec', 'nodeAffinity', 'required', 'nodeSelectorTerms'))
+    .flatMap(term => listAt(term, 'matchExpressions'))
+    .map(item => textAt(item, 'key'))
+  if (volumeKeys.some(key => !/zone|region/.test(key))) return true
   const selectors = [
     at(pod, 'spec', 'nodeSelector'),
     at(pod, 'spec', 'affinity', 'nodeAffinity', requiredField),
-    volumes.map(volume => at(volume, 'spec', 'nodeAffinity')),
   ]
   return (
     textAt(pod, 'spec', 'nodeName') !== '' ||
@@ -99,14 +123,11 @@ function isAutoscaled(cluster: ClusterSide): boolean {
 /** Scheduling gates and other schedulers are trusted only if Pods have passed them before. */
 function findSchedulerBlocker(
   cluster: ClusterSide,
-  { resource, object }: Workload,
+  { resource }: Workload,
   pod: KubeObject,
 ): Explanation | null {
   const { context } = cluster
-  const gates = listAt(podSpecOf(object), 'schedulingGates')
-  const change = gates.length === 0 ? undefined : context.changes.find(({ after }) => after === object)
-  const oldGates = change?.before ? listAt(podSpecOf(change.before), 'schedulingGates') : []
-  const gate = change && gates.find(item => !oldGates.some(old => isEqual(old, item)))
+  const [gate] = listAddedItems(cluster, resource, 'schedulingGates')
   if (gate !== undefined)
     return createExplanation('scheduling', resource, {
       title: `New Pods wait for scheduling gate ${textAt(gate, 'name')}`,

@@ -23,13 +23,17 @@ export function* findWorkloadRisks(
   const replacement = yield* findReplacementBlocker(capacity, workload)
   const deploy = checksDeploy ? findDeployBlocker(capacity.cluster, workload) : null
   const outcomes: Outcome[] = []
-  if (replacement !== null)
+  // Without a surge Pod, a replacement can use the room that the old Pod leaves.
+  const fatal = replacement && (yield* findReplacementBlocker(capacity, workload, false))
+  if (fatal !== null)
     outcomes.push({
       type: resource.kind.kind === 'CronJob' ? 'run' : 'replace',
       resource,
       status: 'New Pods cannot start',
-      explain: () => replacement,
+      explain: () => fatal,
     })
+  else if (replacement !== null)
+    outcomes.push({ type: 'surge', resource, status: 'No room for a surge Pod', explain: () => replacement })
   if (deploy !== null)
     outcomes.push({ type: 'deploy', resource, status: 'Updates are denied', explain: () => deploy })
   return outcomes

@@ -1,12 +1,14 @@
 import { createExplanation, type Explanation } from '#main/cluster/diagnosis/index.ts'
 import type { GraphResource } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
+import type { Labels } from '#shared/kube/index.ts'
+import { at, fieldsOf, isEqual, listAt } from '#shared/kube/index.ts'
 import type { Capacity } from './capacity.ts'
 import { checkNextPod, findRevisionBlocker, type NextPod } from './nextPod.ts'
 import { startPod } from './placement.ts'
 import { getDesiredCount, getStrategy, type Strategy } from './strategies.ts'
 import { ClaimChecker } from './volumes.ts'
-import { isServingPod, labelOf, outlineOf, type Workload } from './workloads.ts'
+import { isServingPod, labelOf, listOwnedPods, outlineOf, type Workload } from './workloads.ts'
 
 /** The Pods that a workload must replace or add. */
 export interface Rollout {
@@ -15,6 +17,10 @@ export interface Rollout {
   readonly strategy: Strategy
   /** The members to replace, as the strategy's limits allow. */
   readonly outdated: readonly GraphResource[]
+  /** What each replaced Pod was labeled with at run time, such as its role. A new Pod is assumed to get the same. */
+  readonly runtimeLabels?: readonly Labels[]
+  /** Why the controller does not go on, whatever its next Pod is. */
+  readonly halt?: Explanation | null
 }
 
 const maxNewPods = 500
@@ -22,7 +28,7 @@ const maxNewPods = 500
 /** Stops and starts Pods in `capacity` until the rollout is complete or stuck. Returns why it is stuck. */
 export function* finishRollout(
   capacity: Capacity,
-  { workload, next, strategy, outdated }: Rollout,
+  { workload, next, strategy, outdated, runtimeLabels = [], halt = null }: Rollout,
 ): Steps<Explanation | null> {
   const { desired, maxSurge, maxUnavailable, members } = strategy
   const claims = new ClaimChecker(capacity, workload)
@@ -31,6 +37,8 @@ export function* finishRollout(
   const current = members.filter(pod => !outdatedSet.has(pod)).map(outlineOf)
   const maxCount = current.length + maxNewPods
   for (const pod of strategy.surplus) capacity.stopped.add(pod)
+  if (halt !== null) return halt
+  const labelSets = [...runtimeLabels]
   while (current.length < desired) {
     yield
     if (current.length >= maxCount) {
@@ -49,7 +57,8 @@ export function* finishRollout(
       old.shift()
       continue
     }
-    const pod = strategy.createPod([...old.map(outlineOf), ...current])
+    const { metadata, ...rest } = strategy.createPod([...old.map(outlineOf), ...current])
+    const pod = { ...rest, metadata: { ...metadata, labels: { ...labelSets.shift(), ...metadata.labels } } }
     const blocker = next.blocker ?? startPod(capacity, workload, claims, { ...next, pod })
     if (blocker !== null) return blocker
     current.push(...capacity.started.slice(-1))
@@ -66,19 +75,32 @@ export function withBlocker(rollout: Rollout, blocker: Explanation | null): Roll
 const maxReplacedPods = 3
 
 /** Why a restart of the workload, or its next run, would not finish. Does not change `capacity`. */
-export function* findReplacementBlocker(capacity: Capacity, workload: Workload): Steps<Explanation | null> {
+export function* findReplacementBlocker(
+  capacity: Capacity,
+  workload: Workload,
+  maySurge = true,
+): Steps<Explanation | null> {
   const { cluster } = capacity
   if (getDesiredCount(workload.object) === 0) return null
-  const next = checkNextPod(cluster, workload, false)
+  const { resource } = workload
+  const next = checkNextPod(cluster, workload, cluster.context.findChange(resource.id) !== undefined)
   if (next.isProvisional) return null
-  const strategy = getStrategy(cluster, workload, next.pod)
+  const strategy = { ...getStrategy(cluster, workload, next.pod), ...(!maySurge && { maxSurge: 0 }) }
+  const listResources = (pod: unknown): unknown =>
+    listAt(pod, 'spec', 'containers').map(item => fieldsOf(at(item, 'resources')))
   const outdated = strategy.members.filter(
-    (pod, index) =>
-      index < Math.max(maxReplacedPods, strategy.maxUnavailable) || pod.pod?.phase === 'Pending',
+    ({ pod }, index) =>
+      index < Math.max(maxReplacedPods, strategy.maxUnavailable) ||
+      pod?.phase === 'Pending' ||
+      !isEqual(listResources(pod), listResources(next.pod)),
   )
-  if (strategy.desired === 0) return workload.pods.length > 0 ? explainNoNodes(workload) : null
+  const fork = capacity.fork()
+  // The next run of a CronJob comes after the current one.
+  if (resource.kind.kind === 'CronJob')
+    for (const pod of listOwnedPods(cluster.model, resource)) fork.stopped.add(pod)
+  if (strategy.desired === 0) return workload.pods.some(isServingPod) ? explainNoNodes(workload) : null
   return yield* finishRollout(
-    capacity.fork(),
+    fork,
     withBlocker({ workload, next, strategy, outdated }, findRevisionBlocker(capacity, workload, next)),
   )
 }

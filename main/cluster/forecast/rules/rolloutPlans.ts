@@ -3,10 +3,12 @@
 import { type GraphResource, isUnhealthy, podKind } from '#main/cluster/model/index.ts'
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { Steps } from '#shared/async/index.ts'
+import type { Labels } from '#shared/kube/index.ts'
 import { isEqual, type KubeObject, numberAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { Capacity } from './capacity.ts'
 import { type ClusterSide, hasFieldChanged } from './clusterSide.ts'
+import { findHalt } from './halts.ts'
 import { checkNextPod, findRevisionBlocker, toTemplatePod } from './nextPod.ts'
 import { findReplacementBlocker, type Rollout, withBlocker } from './rollout.ts'
 import { getStrategy } from './strategies.ts'
@@ -27,7 +29,16 @@ export function* planRollouts(
     if (workload === undefined || workload.object.kind === 'CronJob') continue
     const old = readWorkload(before, id)
     const rollout = planRollout(before, applied, old, workload, readsSecrets)
-    if (rollout !== null) rollouts.push(rollout)
+    if (rollout === null) continue
+    rollouts.push(
+      old === undefined
+        ? rollout
+        : {
+            ...rollout,
+            halt: findHalt(before, planned, old, rollout),
+            runtimeLabels: listRuntimeLabels(before, old, rollout),
+          },
+    )
   }
   for (const id of workloadIds) {
     if (rollouts.some(({ workload }) => workload.resource.id === id)) continue
@@ -35,6 +46,20 @@ export function* planRollouts(
     if (repair !== null) rollouts.push(repair)
   }
   return [...rollouts, ...changes.flatMap(change => planBarePod(planned, change) ?? [])]
+}
+
+function listRuntimeLabels(
+  { model }: ClusterSide,
+  old: Workload,
+  { workload, outdated }: Rollout,
+): readonly Labels[] {
+  const kept = new Set(workload.pods).difference(new Set(outdated))
+  return old.pods
+    .filter(pod => !kept.has(pod))
+    .map(pod => {
+      const template = model.graph.ownerOf(pod)?.podLabels ?? pod.labels
+      return Object.fromEntries(Object.entries(pod.labels).filter(([key]) => !Object.hasOwn(template, key)))
+    })
 }
 
 /** While a rollout is stuck or paused, each ReplicaSet replaces its Pods from its own template. */

@@ -1,16 +1,15 @@
 import { createExplanation, type Explanation, idOfObject, toLink } from '#main/cluster/diagnosis/index.ts'
 import type { GraphResource } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
-import { kinds } from '#shared/kinds/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { RequiredWebhook, Side } from './admission.ts'
 import type { HeldEviction } from './budgets.ts'
 import { Capacity } from './capacity.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { deriveSlices, findTouchedServices } from './endpoints.ts'
-import { explainNoNodes, finishRollout, type Rollout, withBlocker } from './rollout.ts'
+import { finishRollout, type Rollout, withBlocker } from './rollout.ts'
 import { planRollouts } from './rolloutPlans.ts'
-import { labelOf, readWorkload } from './workloads.ts'
+import { labelOf } from './workloads.ts'
 import { applyWrites } from './writes.ts'
 
 /** The cluster once the built-in controllers have reacted to changes. It is derived without a clock. */
@@ -61,9 +60,11 @@ export function* settle(
     const services = findTouchedServices(before, withPods, [...changes, ...state.changes])
     return { after: withPods.with(deriveSlices(before, withPods, services)), services }
   }
-  const finish = function* (rollout: Rollout): Steps<void> {
-    const blocker = (yield* finishRollout(capacity, rollout)) ?? findLostNodes(before, rollout)
-    if (blocker !== null) blockers.set(rollout.workload.resource.id, blocker)
+  const finish = function* (ready: readonly Rollout[]): Steps<void> {
+    for (const rollout of yield* finishUnblocked(capacity, ready)) {
+      const blocker = yield* finishRollout(capacity, rollout)
+      if (blocker !== null) blockers.set(rollout.workload.resource.id, blocker)
+    }
   }
   for (const pod of rollouts.flatMap(({ strategy }) => strategy.surplus)) capacity.stopped.add(pod)
   const during = derive(yield* withoutNewPods(capacity, rollouts)).after
@@ -78,17 +79,17 @@ export function* settle(
     awaitedWebhooks = needsWebhooks
       ? yield* findAwaitedWebhooks(before, derive(yield* withoutNewPods(capacity, waiting)).after, waiting)
       : new Map()
-    for (const rollout of waiting)
-      if (!awaitedWebhooks.has(rollout.workload.resource.id)) yield* finish(rollout)
+    yield* finish(waiting.filter(({ workload }) => !awaitedWebhooks.has(workload.resource.id)))
     waiting = waiting.filter(({ workload }) => awaitedWebhooks.has(workload.resource.id))
   }
-  for (const rollout of waiting)
-    yield* finish(
+  yield* finish(
+    waiting.map(rollout =>
       withBlocker(
         rollout,
         explainAwaitedWebhook(before, rollout, awaitedWebhooks.get(rollout.workload.resource.id)),
       ),
-    )
+    ),
+  )
 
   const result = derive(capacity)
   const isStuck = (id: string): boolean =>
@@ -111,14 +112,15 @@ export function explainStoppedPods(workload: GraphResource): Explanation {
   return createExplanation('stopped', workload, { title: `${labelOf(workload)} has no ready Pod` })
 }
 
-function findLostNodes(before: ClusterSide, { workload, strategy }: Rollout): Explanation | null {
-  if (
-    workload.object.kind !== 'DaemonSet' ||
-    strategy.desired > 0 ||
-    before.objects(kinds.node, '').size === 0
-  )
-    return null
-  return readWorkload(before, workload.resource.id)?.pods.length ? explainNoNodes(workload) : null
+/** Finishes the rollouts that can, and returns the others. One may wait for the room or the Pods of another. */
+function* finishUnblocked(capacity: Capacity, rollouts: readonly Rollout[]): Steps<readonly Rollout[]> {
+  const blocked: Rollout[] = []
+  for (const rollout of rollouts) {
+    const attempt = capacity.fork()
+    if ((yield* finishRollout(attempt, rollout)) === null) capacity.adopt(attempt)
+    else blocked.push(rollout)
+  }
+  return blocked.length === rollouts.length ? blocked : yield* finishUnblocked(capacity, blocked)
 }
 
 function* findAwaitedWebhooks(

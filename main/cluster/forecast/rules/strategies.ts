@@ -3,7 +3,13 @@
 import { type GraphResource, nodeNameOf } from '#main/cluster/model/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { at, fieldsOf, type KubeObject, listAt, numberAt, objectsAt, textAt } from '#shared/kube/index.ts'
-import { matchesNodeAffinity, requiredField, tolerates, toleratesNode } from '#shared/scheduling/index.ts'
+import {
+  matchesNodeAffinity,
+  requiredField,
+  selectNodeByName,
+  tolerates,
+  toleratesNode,
+} from '#shared/scheduling/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { isServingPod, scaleCount, type Workload } from './workloads.ts'
 
@@ -164,11 +170,7 @@ function getDaemonSetStrategy(
       const used = new Set(others.map(item => textAt(item, 'spec', 'nodeName')))
       // A surge Pod goes beside the Pod that is replaced next.
       const node = [...eligible].find(name => !used.has(name)) ?? textAt(others[0], 'spec', 'nodeName')
-      const nodeAffinity = {
-        [requiredField]: {
-          nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }],
-        },
-      }
+      const nodeAffinity = { [requiredField]: selectNodeByName(node) }
       const affinity = { ...fieldsOf(at(pod, 'spec', 'affinity')), nodeAffinity }
       return {
         ...withName(pod, `${resource.name}-next-${node}-${others.length}`),
@@ -180,6 +182,6 @@ function getDaemonSetStrategy(
 
 export const unreachableTaintKey = 'node.kubernetes.io/unreachable'
 
-function isUnreachable(node: KubeObject): boolean {
+export function isUnreachable(node: KubeObject): boolean {
   return listAt(node, 'spec', 'taints').some(taint => at(taint, 'key') === unreachableTaintKey)
 }

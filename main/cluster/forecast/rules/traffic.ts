@@ -9,13 +9,13 @@ import type { ClusterSide } from './clusterSide.ts'
 import {
   findBrokenPorts,
   findEndpoints,
+  findPublishedPods,
   findSelected,
   type PortEndpoints,
   selectorOfService,
 } from './endpoints.ts'
 import type { Outcome } from './outcomes.ts'
 import type { Settlement } from './settle.ts'
-import { isServingPod } from './workloads.ts'
 
 /** Gateway API routes can refer to Services in other namespaces. */
 export function findRoutes(
@@ -69,7 +69,7 @@ export function findLoss(
   if (served[0] === undefined || selectorOfService(service) === null) return null
   const ports = findEndpoints(after, service)
   const status = `${pluralize(served[0].pods.length, 'endpoint')} → 0`
-  if (!findSelected(after, service).some(isServingPod)) {
+  if (findPublishedPods(after, service).length === 0) {
     const fallback = createExplanation('endpoints', service, {
       title: `No ready Pod matches the selector of Service ${service.name}`,
     })

@@ -4,7 +4,7 @@ import {
   explainMissing,
   toUnlinkedObject,
 } from '#main/cluster/diagnosis/index.ts'
-import { createLink, type Link, linkByName, podKind, pvcKind } from '#main/cluster/model/index.ts'
+import { createLink, type Link, linkByName, nodeNameOf, podKind, pvcKind } from '#main/cluster/model/index.ts'
 import { kinds, namespaceOf, referencesOf, selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
@@ -15,11 +15,12 @@ import {
   quantityToNumber,
   textAt,
 } from '#shared/kube/index.ts'
+import { findNode, selectNodeByName } from '#shared/scheduling/index.ts'
 import type { Capacity } from './capacity.ts'
 import { isExpected } from './expected.ts'
 import { explainPodDenial } from './nextPod.ts'
 import { findQuotaDenial } from './quotas.ts'
-import { isActivePod, type Workload } from './workloads.ts'
+import { isActivePod, isServingPod, type Workload } from './workloads.ts'
 
 interface PodVolumes {
   /** The volumes that the Pod's claims are already bound to. */
@@ -62,8 +63,37 @@ export class ClaimChecker {
       if (bound) volumes.push(bound)
       const blocker = claim === undefined ? this.#checkAbsent(link, template) : this.#checkStored(link, claim)
       if (blocker !== null) return { volumes, blocker }
+      const conflict = bound ? this.#checkAttachment(link, bound, pod) : null
+      if (conflict !== null) return { volumes, blocker: conflict }
     }
     return { volumes, blocker: null }
+  }
+
+  /** A ReadWriteOnce volume stays attached to the node of the Pod that uses it. */
+  #checkAttachment(link: Link, volume: KubeObject, pod: KubeObject): Explanation | null {
+    const capacity = this.#capacity
+    const { cluster, stopped } = capacity
+    const driverName = textAt(volume, 'spec', 'csi', 'driver')
+    if (driverName === '' || listAt(volume, 'spec', 'accessModes').join() !== 'ReadWriteOnce') return null
+    const user = cluster.model
+      .findReferrers(link, podKind)
+      .resources.find(item => isServingPod(item) && !stopped.has(item))
+    if (user === undefined) return null
+    const pinned = { ...volume, spec: { nodeAffinity: { required: selectNodeByName(nodeNameOf(user)) } } }
+    if (findNode(pod, [pinned], capacity).node !== null || findNode(pod, [volume], capacity).node === null)
+      return null
+    if (
+      at(
+        cluster.objects({ group: 'storage.k8s.io', kind: 'CSIDriver' }, '').get(driverName),
+        'spec',
+        'attachRequired',
+      ) === false
+    )
+      return null
+    return createExplanation('volume', cluster.find(link) ?? toUnlinkedObject(link), {
+      title: `PVC ${link.name} cannot be attached to a second node`,
+      detail: `Pod ${user.name} uses the ReadWriteOnce volume, and the new Pod does not fit on its node. Use the Recreate strategy.`,
+    })
   }
 
   #checkStored(link: Link, claim: KubeObject): Explanation | null {

@@ -1,5 +1,6 @@
 import {
   byId,
+  type ClusterModel,
   type GraphResource,
   internKind,
   type Kind,
@@ -8,8 +9,8 @@ import {
 } from '#main/cluster/model/index.ts'
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { selectorAt, workloadKinds } from '#shared/kinds/index.ts'
-import { type KubeObject, matchesLabels } from '#shared/kube/index.ts'
+import { podSpecOf, selectorAt, workloadKinds } from '#shared/kinds/index.ts'
+import { isEqual, type KubeObject, listAt, matchesLabels } from '#shared/kube/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 
 /** An object from which a built-in controller creates Pods. */
@@ -85,4 +86,25 @@ export function readWorkload(cluster: ClusterSide, id: string): Workload | undef
 /** Scales a number or a percentage. Source: apimachinery, intstr.GetScaledValueFromIntOrPercent. */
 export function scaleCount(value: unknown, total: number, round: (value: number) => number): number {
   return (typeof value === 'string' ? round((Number.parseInt(value, 10) * total) / 100) : Number(value)) || 0
+}
+
+/** The active Pods of a workload and of its ReplicaSets or Jobs, newest first. */
+export function listOwnedPods({ graph }: ClusterModel, { id }: GraphResource): readonly GraphResource[] {
+  return [...graph.dependentsOf(id)]
+    .flatMap(child => (child.kind === podKind ? child : graph.childrenOf(child)))
+    .filter(isActivePod)
+    .sort((a, b) => b.created - a.created || byId(a, b))
+}
+
+/** The items that the plan adds to a list in a workload's Pod spec. */
+export function listAddedItems(
+  { context, side }: ClusterSide,
+  { id }: GraphResource,
+  field: string,
+): readonly unknown[] {
+  const { before, after } = (side === 'after' && context.findChange(id)) || {}
+  const oldItems = before ? listAt(podSpecOf(before), field) : []
+  return after
+    ? listAt(podSpecOf(after), field).filter(item => !oldItems.some(old => isEqual(old, item)))
+    : []
 }
