@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { sidebar } from '../navigation.ts'
 import { expect, expectAccessible, test } from '../realistic.ts'
+import { sendButton } from '../review.ts'
 
 async function replaceLine(page: Page, line: string, text: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Manifest' }).locator('.cm-line', { hasText: line }).click()
@@ -79,7 +80,7 @@ spec:
     const forecast = page.getByRole('region', { name: 'Forecast' })
     await expect(forecast).toContainText('Would resolve 1 finding')
     await expect(forecast).toContainText('Would warn about 2 existing StatefulSets')
-    await page.getByRole('button', { name: /^Apply to/ }).click()
+    await sendButton(page).click()
     await expect
       .poll(async () => (await cluster.kubectl(['get', bindingKind, 'forgotten-binding'])).code)
       .toBe(0)

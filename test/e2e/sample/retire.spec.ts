@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openInSidebar } from '../navigation.ts'
+import { sendButton } from '../review.ts'
 
 test('backs up the objects and retires a CRD version from the APIs view', async ({ page, open }, info) => {
   await open()
@@ -24,7 +25,7 @@ test('backs up the objects and retires a CRD version from the APIs view', async 
   await page.getByRole('dialog').getByRole('button', { name: 'Review' }).click()
   const review = page.getByRole('dialog', { name: /^Retire v1alpha1 of / })
   await expect(review).toContainText('5 objects will be rewritten as v1')
-  await review.getByRole('button', { name: /^Apply to/ }).click()
+  await sendButton(page).click()
   const results = page.getByRole('region', { name: 'Change results' })
   await expect(results.getByRole('status')).toHaveText('done: 7 of 7')
   await expect(retireButton).toHaveCount(0)

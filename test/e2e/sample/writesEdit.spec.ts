@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
-import { sendReview } from '../review.ts'
+import { sendButton, sendReview } from '../review.ts'
 
 const activeView = (page: Page) => page.locator('[data-view-active]')
 const manifestEditor = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
@@ -260,7 +260,7 @@ spec:
     await preview.getByRole('button', { name: 'Update status…' }).click()
     const review = page.getByRole('dialog', { name: /^Update status of Namespace shop/ })
     await expect(review).toContainText('Checked')
-    await review.getByRole('button', { name: /^Apply to/ }).click()
+    await sendButton(page).click()
     await expect(page.getByRole('list', { name: 'Results' })).toContainText(
       /done.*patch status of Namespace shop/,
     )
