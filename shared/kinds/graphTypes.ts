@@ -65,6 +65,8 @@ export interface Evidence {
 /** An admission, Helm or control plane failure that is not visible in any object's status. */
 export interface Failure extends Cause {
   readonly effect: FailureEffect
+  /** The texts for a failure that has not happened yet. */
+  readonly predicted?: Partial<Pick<Cause, 'title' | 'detail'>>
   /** The unavailable Service or missing parameter behind the failure. */
   readonly dependency?: LinkedObject | undefined
   /** The Service that a failing webhook calls. Set even if the Service appears ready. */

@@ -45,18 +45,18 @@ it.each<[string, () => string[] | Promise<string[]>, RegExp]>([
   [
     'draining a webhook that must admit its own Pod',
     () => ['--drain', tenant.nodes[1]!],
-    /Pod changes are blocked.*so it cannot restart/,
+    /Pod changes would be blocked.*so they cannot restart/,
   ],
   [
     'scaling a webhook to zero',
     () => file(edit('Deployment', 'guard', 'spec.replicas', 0)),
-    /Pod changes are blocked/,
+    /Pod changes would be blocked/,
   ],
-  ['deleting the Service of a webhook', () => remove('service/guard'), /Pod changes are blocked/],
+  ['deleting the Service of a webhook', () => remove('service/guard'), /Pod changes would be blocked/],
   [
     'scaling a conversion webhook to zero',
     () => file(edit('Deployment', 'database-operator', 'spec.replicas', 0)),
-    /need conversion are blocked/,
+    /need conversion would be blocked/,
   ],
   [
     'another CA',

@@ -4,6 +4,7 @@ import { describeLoadGaps, LiveModel } from '#main/cluster/model/index.ts'
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { Steps } from '#shared/async/index.ts'
 import { pause } from '#shared/async/index.ts'
+import { notInSnapshotReason } from '#shared/errors/index.ts'
 import type { ForecastStatus, LoadStatus, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
 import { Overlay } from '#shared/overlay/index.ts'
@@ -32,6 +33,11 @@ const maxWaitMs = 5000
 const minRefreshPauseMs = 2000
 /** A final result is kept while a newer one loads, but no longer than this. */
 const maxReloadMs = 30_000
+
+const gapSummaries = new Map<string, (kinds: string) => string>([
+  ['Forbidden', kinds => `Could not check these kinds everywhere, because you cannot list them: ${kinds}.`],
+  [notInSnapshotReason, kinds => `The snapshot may not include every object of these kinds: ${kinds}.`],
+])
 
 /** Runs a forecast until everything that it asks for has loaded, and again when the cluster changes. */
 export function watchForecast<Value>(
@@ -82,17 +88,21 @@ export function watchForecast<Value>(
   }
 }
 
-/** A user with one namespace cannot read a dozen kinds, which is one fact. */
+/** A user with one namespace, or a small snapshot, lacks a dozen kinds for one reason. */
 function listGaps(status: LoadStatus, others: readonly string[]): readonly string[] {
   const gaps = new Set([...describeLoadGaps(status), ...others])
-  const forbidden = status.unreadable.filter(({ error }) => error.reason === 'Forbidden')
-  if (forbidden.length < 2) return [...gaps]
-  for (const { error } of forbidden) gaps.delete(error.message)
-  return [
-    `Could not check these kinds everywhere, because you cannot list them: ${forbidden
-      .map(({ kind }) => kind)
-      .sort()
-      .join(', ')}.`,
-    ...gaps,
-  ]
+  const summaries = [...Map.groupBy(status.unreadable, ({ error }) => error.reason)].flatMap(
+    ([reason = '', group]) => {
+      const summarize = gapSummaries.get(reason)
+      if (summarize === undefined || group.length < 2) return []
+      for (const { error } of group) gaps.delete(error.message)
+      return summarize(
+        group
+          .map(({ kind }) => kind)
+          .sort()
+          .join(', '),
+      )
+    },
+  )
+  return [...summaries, ...gaps]
 }

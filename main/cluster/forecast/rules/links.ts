@@ -49,21 +49,17 @@ export function* compareLinks(settlement: Settlement): Steps<Comparison> {
         !oldCauses.some(item => item.cause.id === cause.id && item.cause.title === cause.title) &&
         isCertain(after, resource, cause),
     )
-    if (added !== undefined)
-      broken.push({
-        type: 'other',
-        resource,
-        status:
-          added.cause.code === 'selector'
-            ? 'No endpoints'
-            : isRoute(resource.kind)
-              ? 'Requests fail'
-              : 'Broken reference',
-        explain: () => added,
-      })
+    if (added !== undefined) broken.push({ ...describeBrokenLink(resource), resource, explain: () => added })
     else if (old !== undefined && oldCauses.length > 0 && causes.length === 0) repaired.push(old)
   }
   return { broken, repaired }
+}
+
+function describeBrokenLink({ kind }: GraphResource): Pick<Outcome, 'type' | 'status'> {
+  if (kind.key === '/Service') return { type: 'endpoints', status: 'No endpoints' }
+  return isRoute(kind)
+    ? { type: 'route', status: 'Requests fail' }
+    : { type: 'reference', status: 'Broken reference' }
 }
 
 /** The diagnosis stops at an object's first cause, which must not hide a new one. */

@@ -56,11 +56,15 @@ export function withOrigin(problem: Break, { after, origins }: Settlement): Brea
     (changes.length === 1 ? changes[0] : undefined)
   if (change === undefined) return problem
   const link = after.linkTo(changedObject(change))
+  const isDrain = link.kind.key === '/Node' && changes.some(({ removal }) => removal === 'evict')
   const info = after.model.findKind(link.kind.group, link.kind.kind)
   const ref = info && change.before && toRef(toResource(info), link.namespace, link.name)
   return {
     ...problem,
-    origin: { object: { ...toUnlinkedObject(link), ref }, ...describeChange(change, problem) },
+    origin: {
+      object: { ...toUnlinkedObject(link), ref },
+      ...(isDrain ? { path: [], summary: 'Drained' } : describeChange(change, problem)),
+    },
   }
 }
 
@@ -70,12 +74,18 @@ function describeChange(
 ): Omit<BreakOrigin, 'object'> {
   if (after === null) return { path: [], summary: removal === 'evict' ? 'Evicted' : 'Deleted' }
   const words = new Set(`${problem.title} ${problem.detail}`.split(/\.?(?:[\s,="]+|$)/))
-  const rank = ({ path, before: oldValue, after: value }: FieldChange): number =>
-    2 *
-      Number(fieldPatterns[problem.code]?.test(path.join('.')) ?? value === problem.responsibleObject.name) +
-    Number([value, oldValue, path.at(-1)].some(item => item !== '' && words.has(String(item))))
+  const isRelevant = ({ path, after: value }: FieldChange): boolean =>
+    fieldPatterns[problem.code]?.test(path.join('.')) ?? value === problem.responsibleObject.name
+  const isMentioned = (item: FieldChange): boolean =>
+    [item.after, item.before, item.path.at(-1)].some(value => value !== '' && words.has(String(value)))
+  // Each criterion outweighs all the later ones together.
+  const rank = (item: FieldChange): number =>
+    [isRelevant(item), isMentioned(item), item.path[0] === 'spec', !item.path.includes('annotations')].reduce(
+      (sum, isMet) => 2 * sum + Number(isMet),
+      0,
+    )
   const [field] = listFieldChanges(before ?? undefined, after, []).sort((a, b) => rank(b) - rank(a))
-  if (before === null) return { path: field && rank(field) > 1 ? field.path : [], summary: 'Created' }
+  if (before === null) return { path: field && isRelevant(field) ? field.path : [], summary: 'Created' }
   if (field === undefined) return { path: [], summary: 'Changed' }
   const name = formatPath(field.path.slice(typeof field.path.at(-2) === 'number' ? -3 : -2))
   if (field.after === undefined) return { path: field.path, summary: `${name} removed` }

@@ -1,5 +1,8 @@
 import { createExplanation, type Explanation } from '#main/cluster/diagnosis/index.ts'
 import type { GraphResource } from '#main/cluster/model/index.ts'
+import { linkByName } from '#main/cluster/model/index.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
+import { webhookKind } from '#shared/admission/model/webhooks.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { OutageForecast, OutageTarget } from '#shared/ipc/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
@@ -15,13 +18,15 @@ import { findPodsOnNode, toDeletion } from './removals.ts'
 import { explainStoppedPods, settle } from './settle.ts'
 import { unreachableTaintKey } from './strategies.ts'
 import { findTrafficLosses } from './traffic.ts'
-import { findController, isServingPod, outlineOf } from './workloads.ts'
+import { findController, isServingPod, listOwnedPods, outlineOf } from './workloads.ts'
 
 /** What an outage does to the cluster directly. */
 interface Disruption {
   readonly pods: readonly GraphResource[]
   readonly changes: readonly ObjectChange[]
   readonly stranded: ReadonlyMap<string, Explanation>
+  /** What fails without a Pod to show it, such as a webhook outside the cluster. */
+  readonly outcomes?: readonly Outcome[]
 }
 
 const noDisruption: Disruption = { pods: [], changes: [], stranded: new Map() }
@@ -34,8 +39,12 @@ export function* forecastOutage(
 ): Steps<Omit<OutageForecast, 'complete'>> {
   const context = new ForecastContext(input)
   const before = new ClusterSide(context)
-  const { pods, changes, stranded } =
-    target.type === 'node' ? disruptNode(before, target.name) : disruptWebhook(before, target)
+  const {
+    pods,
+    changes,
+    stranded,
+    outcomes = [],
+  } = target.type === 'node' ? disruptNode(before, target.name) : disruptWebhook(before, target)
   const settlement = yield* settle(before, [...changes, ...pods.map(toDeletion)], {
     side: 'before',
     readsSecrets: true,
@@ -44,7 +53,11 @@ export function* forecastOutage(
   const { during, after, services, rollouts } = settlement
   const oldFailures = yield* before.findFailures()
   const stopped = rollouts
-    .filter(({ workload }) => !workload.pods.some(isServingPod))
+    .filter(
+      ({ workload }) =>
+        !workload.pods.some(isServingPod) &&
+        listOwnedPods(before.model, workload.resource).some(isServingPod),
+    )
     .map(
       ({ workload: { resource } }): Outcome => ({
         type: 'other',
@@ -67,7 +80,7 @@ export function* forecastOutage(
   const atFirst = yield* toBreaks(
     during,
     'now',
-    [...stopped, ...findTrafficLosses(before, during, services)],
+    [...outcomes, ...stopped, ...findTrafficLosses(before, during, services)],
     findNewFailures(oldFailures, yield* during.findFailures()),
   )
   const lasting = yield* toBreaks(
@@ -98,13 +111,28 @@ function disruptWebhook(
   const backend = webhook && linkToBackend(cluster, webhook)
   const pods = backend === undefined ? [] : findBackendPods(cluster, [backend])
   if (webhook === undefined) gaps.add(`Could not find webhook ${name}.`)
-  else if (pods.length === 0)
-    gaps.add(
+  if (webhook === undefined || pods.length > 0) return { ...noDisruption, pods }
+  gaps.add(`No ready Pod in this cluster serves webhook ${name}, so its recovery cannot be predicted.`)
+  const resource = cluster.find(
+    linkByName(
+      cluster.model,
+      { group: 'admissionregistration.k8s.io', kind: webhookKind(phase) },
+      '',
+      configuration,
+    ),
+  )
+  if (resource === undefined) return noDisruption
+  const explanation = createExplanation('webhook', resource, {
+    title:
       webhook.failurePolicy.value === 'Fail'
-        ? `No ready Pod in this cluster serves webhook ${name}. While it is down, every request that it matches is rejected.`
-        : `No ready Pod in this cluster serves webhook ${name}. While it is down, requests bypass it.`,
-    )
-  return { ...noDisruption, pods }
+        ? `Requests that match webhook ${name} would be blocked`
+        : `Webhook ${name} would be bypassed`,
+    detail: `Its rules match ${formatNameList([...new Set(webhook.rules.flatMap(({ resources }) => resources))]) || 'nothing'}.`,
+  })
+  return {
+    ...noDisruption,
+    outcomes: [{ type: 'other', resource, status: 'Fails every call', explain: () => explanation }],
+  }
 }
 
 function disruptNode(cluster: ClusterSide, name: string): Disruption {

@@ -8,6 +8,7 @@ import { type GraphResource, toLinkedObject } from '#main/cluster/model/index.ts
 import type { Steps } from '#shared/async/index.ts'
 import type { Break, BreakStep, ClusterProblem } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
+import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { isControllerKind, labelOf } from './workloads.ts'
@@ -23,6 +24,7 @@ export interface Outcome {
     | 'deploy'
     | 'endpoints'
     | 'route'
+    | 'reference'
     | 'other'
   readonly resource: GraphResource
   /** A few words for the object's card, such as `2 endpoints → 0`. */
@@ -51,6 +53,9 @@ export const observedCodes: ReadonlySet<string> = new Set([
   'endpoints',
 ])
 
+/** The details of these causes only advise how to undo the change. */
+const adviceCodes = new Set(['missing', 'key', 'scaledToZero'])
+
 /** In order of precedence. */
 const titles: readonly (readonly [Outcome['type'], (subject: string, isPlural: boolean) => string])[] = [
   ['endpoints', subject => `${subject} would have no endpoints`],
@@ -64,6 +69,8 @@ const titles: readonly (readonly [Outcome['type'], (subject: string, isPlural: b
   ['surge', subject => `${subject} could not finish a rolling update`],
   ['restart', subject => `${subject} could not restart`],
   ['deploy', subject => `${subject} could not be deployed again`],
+  ['route', subject => `Requests to ${subject} would fail`],
+  ['reference', subject => `${subject} would have a broken reference`],
 ]
 const stepOrder: readonly Outcome['type'][] = [
   'rollout',
@@ -75,6 +82,7 @@ const stepOrder: readonly Outcome['type'][] = [
   'other',
   'endpoints',
   'route',
+  'reference',
 ]
 const failureStatuses: Readonly<Record<string, string>> = {
   webhook: 'Fails every call',
@@ -90,12 +98,15 @@ export function* toBreaks(
   failures: readonly Failure[] = [],
 ): Steps<readonly Break[]> {
   const outcomeById = new Map(outcomes.toReversed().map(outcome => [outcome.resource.id, outcome]))
-  const diagnosis = cluster.diagnose(failures, (resource, context) => {
-    const outcome = outcomeById.get(resource.id)
-    if (outcome !== undefined) return outcome.explain(context)
-    // The next Pod has already answered for a workload.
-    return isControllerKind(resource.kind) ? null : undefined
-  })
+  const diagnosis = cluster.diagnose(
+    failures.map(failure => ({ ...failure, ...failure.predicted })),
+    (resource, context) => {
+      const outcome = outcomeById.get(resource.id)
+      if (outcome !== undefined) return outcome.explain(context)
+      // The next Pod has already answered for a workload.
+      return isControllerKind(resource.kind) ? null : undefined
+    },
+  )
   const unique = [...outcomeById.values()].reverse()
   const { problems } = yield* listProblems(
     diagnosis,
@@ -131,7 +142,7 @@ export function* toBreaks(
 
 /** A forecast leads with the effect, because the user already knows what they changed. */
 function describeEffect(
-  { title, detail }: ClusterProblem,
+  { title, detail, code }: ClusterProblem,
   outcomes: readonly Outcome[],
 ): Pick<Break, 'title' | 'detail'> {
   for (const [type, format] of titles) {
@@ -145,8 +156,11 @@ function describeEffect(
     const subject =
       resources.length === 1
         ? labelOf(first)
-        : `${pluralize(resources.length, noun)} in ${namespaces.size === 1 ? first.namespace : pluralize(namespaces.size, 'namespace')}`
-    return { title: format(subject, resources.length > 1), detail: `${title}.\n${detail}`.trim() }
+        : `${pluralize(resources.length, noun, pluralOf({ kind: noun }))} in ${namespaces.size === 1 ? first.namespace : pluralize(namespaces.size, 'namespace')}`
+    return {
+      title: format(subject, resources.length > 1),
+      detail: adviceCodes.has(code) ? `${title}.` : `${title}.\n${detail}`.trim(),
+    }
   }
   return { title, detail }
 }
@@ -189,5 +203,8 @@ const causeStatuses: Readonly<Record<string, string>> = {
   volume: 'Unavailable',
   mutationLoop: 'Mutates ReplicaSets',
   stopped: 'No ready Pod',
+  webhook: 'Blocks new Pods',
+  finalizer: 'No ready Pod',
+  unreadyPod: 'Not ready',
   webhookRecovery: 'Blocks new Pods while down',
 }

@@ -29,7 +29,9 @@ export function startPod(
   const result =
     blocker ?? findSchedulerBlocker(cluster, workload, pod) ?? chooseNode(capacity, workload, pod, volumes)
   if (typeof result !== 'string') return result
-  if (unknownMutators.length > 0 && listQuotas(cluster, namespaceOf(pod)).length > 0)
+  const isChanged = (quota: KubeObject): boolean =>
+    [workload.resource, cluster.linkTo(quota)].some(({ id }) => cluster.context.findChange(id))
+  if (unknownMutators.length > 0 && listQuotas(cluster, namespaceOf(pod)).some(isChanged))
     cluster.context.gaps.add(
       `The quotas in namespace ${namespaceOf(pod)} were checked without the containers that ${formatNameList(unknownMutators)} may add.`,
     )

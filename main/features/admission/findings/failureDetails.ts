@@ -50,21 +50,25 @@ export function formatBlockedTitle(
   matchScope: MatchScope,
   namespaces: readonly string[] | null,
   { sources }: CheckInput,
+  verb: 'are' | 'would be' = 'are',
 ): string {
   const kinds = rules.flatMap(({ apiGroups, resources }) =>
-    resources.map(name =>
-      name.startsWith('*')
-        ? apiGroups.join(', ')
-        : (sources.servedApis.resources.find(
-            info => info.resource === name && (apiGroups.includes(info.group) || apiGroups.includes('*')),
-          )?.kind ?? name),
-    ),
+    // A subresource adds nothing to the title if its resource is blocked too.
+    resources
+      .filter(name => !resources.some(other => name.startsWith(`${other}/`)))
+      .map(name =>
+        name.startsWith('*')
+          ? apiGroups.join(', ')
+          : (sources.servedApis.resources.find(
+              info => info.resource === name && (apiGroups.includes(info.group) || apiGroups.includes('*')),
+            )?.kind ?? name),
+      ),
   )
   const isDeletion = rules.every(({ operations }) => operations.join() === 'DELETE')
   const kindLabel = kinds.some(kind => kind === '*' || kind === '')
     ? 'Resource'
     : formatNameList([...new Set(kinds)], 3)
-  const title = `${matchScope.isNarrowed ? 'Some ' : ''}${kindLabel} ${isDeletion ? 'deletions' : 'changes'} are blocked`
+  const title = `${matchScope.isNarrowed ? 'Some ' : ''}${kindLabel} ${isDeletion ? 'deletions' : 'changes'} ${verb} blocked`
   if (kindLabel === 'Namespace' || namespaces?.length === 0) return title
   if (namespaces === null) return matchScope.isAllNamespaces ? `${title} in all namespaces` : title
   return `${title} in ${namespaces.length > 2 ? pluralize(namespaces.length, 'namespace') : formatNameList(namespaces)}`

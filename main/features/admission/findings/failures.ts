@@ -106,14 +106,21 @@ function toApiExtensionFailure(
 ): Failure {
   const { kind, name } = base.responsibleObject
   const crd = itemsOf(sources.crds).find(({ metadata }) => metadata.name === name)
+  const api = name.replace(/^(\w+)\.(.+)/, '$2/$1')
   const customKind = textAt(crd, 'spec', 'names', 'kind')
   return {
     ...base,
     code: kind === 'APIService' ? 'apiService' : 'conversion',
     title:
       kind === 'APIService'
-        ? `API ${name.replace(/^(\w+)\.(.+)/, '$2/$1')} is unavailable`
+        ? `API ${api} is unavailable`
         : `${customKind} requests that need conversion are blocked`,
+    predicted: {
+      title:
+        kind === 'APIService'
+          ? `API ${api} would be unavailable`
+          : `${customKind} requests that need conversion would be blocked`,
+    },
     errorKey: `${kind}|${name}`,
     dependency: findFailingService(findings),
     namespaces: null,
@@ -150,6 +157,9 @@ function toPolicyFailure(
       ? formatBlockedTitle(rules, matchScope, namespaces, input)
       : `Policy ${policy.name} is bypassed`,
     detail: `Policy ${policy.name} cannot be evaluated: ${base.detail}`,
+    predicted: isBlocking
+      ? { title: formatBlockedTitle(rules, matchScope, namespaces, input, 'would be') }
+      : {},
     errorKey: `policy|${policy.name}`,
     namespaces,
     dependency: lookup && {

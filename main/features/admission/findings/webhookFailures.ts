@@ -75,6 +75,12 @@ function toWebhookFailure(
       ? formatBlockedTitle(webhook.rules, matchScope, namespaces, input)
       : `${titlePrefix} bypassed`,
     detail: `Webhook ${webhook.name} is failing: ${reason}.`,
+    predicted: {
+      title: isBlocking
+        ? formatBlockedTitle(webhook.rules, matchScope, namespaces, input, 'would be')
+        : `Webhook ${webhook.name} would be bypassed`,
+      detail: `Webhook ${webhook.name} would fail: ${reason}.`,
+    },
     evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, observedAt })),
     errorKey: `webhook|${webhook.name}`,
     dependency: findFailingService(findings),

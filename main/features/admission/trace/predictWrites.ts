@@ -1,6 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { addDefaults } from '#main/features/writes/plan/localWrite.ts'
 import type { Caveat, Rejection, SubmittedWrite, WritePrediction } from '#main/features/writes/types.ts'
+import { flattenSteps } from '#shared/admission/trace/children.ts'
 import { findUnmodeledKind } from '#shared/admission/trace/headline.ts'
 import { isPermissionDenial } from '#shared/apiserver/plugins/permissionDenial.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
@@ -9,6 +10,7 @@ import { type AppError, isAppError } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { formatPath } from '#shared/kube/index.ts'
 import { splitFieldPath } from '#shared/manifest/pathRange.ts'
+import { readsRequester } from '#shared/policy/audit/requester.ts'
 import type { TraceBatch } from './batch.ts'
 import type { TraceService } from './handlers.ts'
 import { buildCreateQuery } from './request.ts'
@@ -77,8 +79,20 @@ async function traceWrite(batch: TraceBatch, write: SubmittedWrite): Promise<Wri
   return {
     type: 'accepted',
     change: { before, after: after && (batch.storedObject ?? after) },
-    caveats: [...listCaveats(trace, write), ...(isForbidden ? [adminCaveat] : [])],
+    caveats: [...listCaveats(trace, write), ...(isForbidden ? listRequesterCaveats(trace, write) : [])],
   }
+}
+
+/** An administrator only stands in for the missing permission. A rule that checks the user may exempt just that one. */
+function listRequesterCaveats({ steps }: Trace, { title }: SubmittedWrite): readonly Caveat[] {
+  const step = flattenSteps(steps).find(({ expressions }) =>
+    expressions?.some(({ source }) => readsRequester(source)),
+  )
+  return [
+    step === undefined
+      ? adminCaveat
+      : createGap(title, `${step.kind} ${step.name} checks who makes the request.`),
+  ]
 }
 
 /** A trace only warns about unknown fields. Those of the stored object are not the manifest's fault. */
