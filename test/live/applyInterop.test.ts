@@ -268,7 +268,10 @@ it('applies without the update permission', async () => {
     .poll(() => cluster.kubectl(['get', 'configmap', ref.name], { user: 'team' }))
     .toMatchObject({ code: 0 })
   const result = await gatehouse('apply --yes', configMap(ref, { a: '2' }), cluster.userKubeconfig('team'))
-  expect(result).toMatchObject({ code: 0, stderr: '' })
+  expect(result).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/^note: The impact check is incomplete.*\n$/),
+  })
   expect(await getData(ref)).toEqual({ a: '2' })
 })
 

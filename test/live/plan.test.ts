@@ -81,7 +81,7 @@ function summarize({ changes, rejections, unpreviewed }: PlannedChanges): unknow
   )
 }
 
-async function plan(user: string | null, flags: string, ...objects: readonly object[]) {
+async function plan(user: 'viewer' | 'team' | null, flags: string, ...objects: readonly object[]) {
   const { cluster } = platform
   const kubeconfig = user === null ? cluster.kubeconfig : cluster.userKubeconfig(user)
   const args = ['plan', ...flags.split(' '), '-n', namespace, '-o=json', '--kubeconfig', kubeconfig]
