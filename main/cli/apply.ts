@@ -6,7 +6,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { formatDiff } from './diff.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
-import { printImpact } from './impact.ts'
+import { forecastTimeoutMs, printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import type { OpenedSource } from './session.ts'
 import { hangingIndent, oneLine, printError } from './terminal.ts'
@@ -56,7 +56,7 @@ async function apply(options: ApplyOptions): Promise<void> {
           : 'Cannot apply: the read-only settings cannot be read. Repair the settings file and try again.',
       )
     if (!plan.canSend) return true
-    if (options.forecast) await printImpact(source, plan)
+    if (options.forecast) await printImpact(source, plan, forecastTimeoutMs)
     const confirmation = await confirm(plan, options.yes)
     if (confirmation === null) console.error('Canceled. No changes were applied.')
     return confirmation !== null && executePlan(source, plan, confirmation)

@@ -7,7 +7,9 @@ import type { OpenedSource } from './session.ts'
 import { indentLines, oneLine } from './terminal.ts'
 import { formatCrdDetails } from './upgradeOutput.ts'
 
-const timeoutMs = 20_000
+const previewTimeoutMs = 20_000
+/** For commands that decide on the result. */
+export const forecastTimeoutMs = 120_000
 const noticeAfterMs = 2000
 const maxCauses = 3
 const maxCrdLines = 10
@@ -36,11 +38,16 @@ export function readImpact({ engine, signal }: OpenedSource, plan: Plan, limitMs
 }
 
 /** Prints the impact of a plan on standard error. Rejects only if the command is interrupted. */
-export async function printImpact(source: OpenedSource, plan: Plan): Promise<void> {
+export async function printImpact(
+  source: OpenedSource,
+  plan: Plan,
+  timeoutMs = previewTimeoutMs,
+): Promise<void> {
   if (plan.steps.every(step => step.isUnchanged)) return
   try {
     const impact = await readImpact(source, plan, timeoutMs)
-    for (const line of [...formatForecast(impact), ...formatGaps(impact)]) console.error(oneLine(line))
+    for (const line of [...formatForecast(impact), ...formatGaps(impact, timeoutMs)])
+      console.error(oneLine(line))
   } catch (error) {
     if (source.signal.aborted) throw error
     console.error(oneLine(`note: The impact is unknown. ${error instanceof Error ? error.message : error}`))
@@ -70,7 +77,7 @@ function formatBreak(item: Break): readonly string[] {
   ]
 }
 
-function formatGaps(impact: Impact): readonly string[] {
+function formatGaps(impact: Impact, timeoutMs: number): readonly string[] {
   const lines: string[] = []
   const [gap, ...otherGaps] = impact.gaps
   if (gap !== undefined) {

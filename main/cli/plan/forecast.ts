@@ -7,7 +7,7 @@ import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { Impact, Operation, Plan } from '#shared/ipc/index.ts'
 import { type ObjectRef, type ResourceInfo, toRef } from '#shared/kube/index.ts'
 import { UsageError } from '../exit.ts'
-import { isSettled, readImpact } from '../impact.ts'
+import { forecastTimeoutMs, isSettled, readImpact } from '../impact.ts'
 import { findKind, requireKind } from '../kinds.ts'
 import { type ManifestOptions, planManifests } from '../manifests.ts'
 import { defaultNamespace } from '../namespace.ts'
@@ -39,7 +39,6 @@ interface Planning extends OpenedSource {
   readonly incomplete: string[]
 }
 
-const timeoutMs = 120_000
 const deletion: Operation = { type: 'delete', propagation: 'Background', grace: -1, preconditions: 'uid' }
 /** Empties the node, like `kubectl drain --force --ignore-daemonsets --delete-emptydir-data`. */
 const drain: Operation = {
@@ -76,7 +75,7 @@ export async function forecastChanges(
       incomplete.push(rejection.message)
     else rejections.push(rejection)
   }
-  const impact = await readImpact(source, plan, timeoutMs)
+  const impact = await readImpact(source, plan, forecastTimeoutMs)
   const { snapshotError } = api.session.state.get()
   if (snapshotError) incomplete.push(snapshotError.message)
   if (!isSettled(impact)) incomplete.push('Timed out before all checks finished.')

@@ -1,7 +1,7 @@
 /** Derives the endpoints of Services from their selectors. Source: k8s.io/endpointslice. */
 
-import { endpointSliceKind, type GraphResource } from '#main/cluster/model/index.ts'
-import { findServiceSlices, kinds, podPorts } from '#shared/kinds/index.ts'
+import { endpointSliceKind, type GraphResource, linkByName, podKind } from '#main/cluster/model/index.ts'
+import { findServiceSlices, getSliceEndpoints, kinds, podPorts } from '#shared/kinds/index.ts'
 import {
   at,
   isEqual,
@@ -25,10 +25,22 @@ export function selectorOfService({ links }: GraphResource): LabelSelector | nul
   return links.find(({ selector }) => selector !== null)?.selector ?? null
 }
 
-/** The Pods and workloads that the Service selects. */
+/** The Pods and workloads that the Service selects. Without a selector, the Pods that its EndpointSlices name. */
 export function findSelected(cluster: ClusterSide, service: GraphResource): readonly GraphResource[] {
   const selector = selectorOfService(service)
-  return selector === null ? [] : cluster.select(service.namespace, selector)
+  if (selector !== null) return cluster.select(service.namespace, selector)
+  return listSlices(cluster, service)
+    .flatMap(getSliceEndpoints)
+    .flatMap(
+      ({ pod }) => (pod && cluster.find(linkByName(cluster.model, podKind, pod.namespace, pod.name))) ?? [],
+    )
+}
+
+function listSlices(cluster: ClusterSide, { kind, namespace, name }: GraphResource): readonly KubeObject[] {
+  if (kind.key !== '/Service') return []
+  return findServiceSlices({ ...kind, namespace, name }, [
+    ...cluster.objects(endpointSliceKind, namespace).values(),
+  ])
 }
 
 /** The container port that receives the traffic. Undefined if the Pod has no port of that name and protocol. */
@@ -74,11 +86,10 @@ export function findTouchedServices(
   return [...byNamespace].flatMap(([namespace, changed]) =>
     after.resources(kinds.service, namespace).filter(service => {
       const selector = selectorOfService(service)
-      return (
-        ids.has(service.id) ||
-        (selector !== null &&
-          changed.some(({ podLabels }) => podLabels !== null && matchesLabels(selector, podLabels)))
-      )
+      if (ids.has(service.id)) return true
+      return selector === null
+        ? findSelected(before, service).some(({ id }) => ids.has(id))
+        : changed.some(({ podLabels }) => podLabels !== null && matchesLabels(selector, podLabels))
     }),
   )
 }
@@ -93,13 +104,12 @@ export function deriveSlices(
     ports.filter(({ pods }) => pods.length > 0).map(({ port }) => port)
   return services.flatMap((service): readonly ObjectChange[] => {
     const oldPorts = findEndpoints(before, before.model.graph.get(service.id))
+    if (selectorOfService(service) === null && after.model.graph.isPlanned(service.id)) return []
     const allPorts = findEndpoints(after, service)
     const broken = findBrokenPorts(oldPorts, allPorts)
     const ports = allPorts.filter(port => !broken.includes(port))
-    if (selectorOfService(service) === null || isEqual(listServed(ports), listServed(oldPorts))) return []
-    const stored = findServiceSlices({ ...service, ...service.kind }, [
-      ...after.objects(endpointSliceKind, service.namespace).values(),
-    ])
+    if (isEqual(listServed(ports), listServed(oldPorts))) return []
+    const stored = listSlices(after, service)
     return [
       ...stored.map(slice => ({ before: slice, after: null })),
       { before: null, after: createSlice(service, ports) },

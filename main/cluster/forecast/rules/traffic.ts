@@ -117,6 +117,7 @@ export function findFrozenServices({ before, after, services, changes }: Settlem
       )
     if (
       old === undefined ||
+      selectorOfService(old) === null ||
       selectorOfService(resource) !== null ||
       hasOwnEndpoints ||
       findSelected(after, old).length === 0
