@@ -1,7 +1,8 @@
 import type { Command } from 'commander'
+import { listObjects } from '#main/cluster/api/index.ts'
 import { findMissingNamespaces } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { isAppError } from '#shared/errors/index.ts'
+import { ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import {
   affectsNamespace,
   type Break,
@@ -41,6 +42,18 @@ export function readProblems(source: OpenedSource): Promise<ClusterProblems> {
   return readStream(source, 'graph.problems', { isBackground: false, listAll: true })
 }
 
+/** If cluster-wide lists are forbidden, watches fall back to the namespaces in which a read has succeeded. */
+async function rememberNamespace({ api, signal }: OpenedSource, namespace: string): Promise<void> {
+  const pods = { group: '', version: 'v1', resource: 'pods' }
+  await listObjects(api.session, pods, {
+    namespace,
+    limit: 1,
+    metadataOnly: true,
+    purpose: 'list pods',
+    signal,
+  }).catch(ignoreErrors())
+}
+
 /** A failure becomes a gap, because risks must not change the exit code. */
 async function readRisks(source: OpenedSource): Promise<Pick<Risks, 'risks' | 'gaps'>> {
   try {
@@ -67,6 +80,7 @@ async function printProblems(
   { namespace, output, testWebhooks }: ProblemsOptions,
 ): Promise<0 | 1 | 3> {
   const read = () => Promise.all([readProblems(source), readRisks(source)])
+  if (namespace) await rememberNamespace(source, namespace)
   const [result, forecast] = await (testWebhooks ? readAfterWebhookTests(source, read) : read())
   const isInScope = (problem: ClusterProblem): boolean => !namespace || affectsNamespace(problem, namespace)
   const problems = result.problems.filter(isInScope)

@@ -15,6 +15,7 @@ export type { DriftReport, DriftRow, KindComparison, ObjectDifference } from './
 export { getContextIds, withReadOnly } from './contextIds.ts'
 export type * from './contexts.ts'
 export { type Contract, contract } from './contract.ts'
+export { countConcerns } from './countConcerns.ts'
 export { defaultSettings } from './defaultSettings.ts'
 export type { ParamsOf, ResultOf, UpdateOf, ValueOf } from './define.ts'
 export type * from './diagnostics.ts'

@@ -1,8 +1,10 @@
 /** Compares the plans of users who cannot write with the dry runs of an administrator. */
-import { dirname } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { mkdir } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import type { PlannedChanges } from '#main/features/writes/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
+import { startProxy } from '../cluster/harness/index.ts'
 import { describeChange } from '../support/forecast/case.ts'
 import { createCopy } from '../support/forecast/copy.ts'
 import { drawChange } from '../support/forecast/generator.ts'
@@ -170,4 +172,21 @@ it('keeps an eviction that a PodDisruptionBudget denies', async () => {
     changes: [{ removal: 'evict' }],
     rejections: [],
   })
+})
+
+it('lists the risks of a user with one namespace, although access reviews are slow', async () => {
+  const { api, cluster } = platform
+  await api.create(
+    object('v1', 'ResourceQuota', `${namespace}/limits`, { spec: { hard: { 'limits.cpu': '8' } } }),
+  )
+  const proxy = await startProxy(cluster)
+  onTestFinished(() => proxy.stop())
+  await proxy.addFault({ action: 'delay', delayMs: 500, match: { path: 'authorization.k8s.io/v1/self' } })
+  const home = join(cluster.dir, 'new-home')
+  await mkdir(home)
+  const { stdout, stderr } = await runCli(
+    ['problems', '-n', namespace, '-o=json', '--as=team', '--kubeconfig', proxy.kubeconfig],
+    { home },
+  )
+  expect(JSON.parse(stdout || '{}').risks, stderr).toMatchObject([{ code: 'quota' }])
 })

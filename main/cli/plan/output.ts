@@ -1,6 +1,8 @@
 /** The text, JSON and CI formats of `gatehouse plan`. */
+
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Break, Consequence, ImpactEffect, ImpactObject } from '#shared/ipc/index.ts'
+import { countConcerns } from '#shared/ipc/index.ts'
 import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
 import {
   type CheckReport,
@@ -61,13 +63,13 @@ const joinSentences = (title: string, detail: string): string =>
 const listDangers = ({ plan }: PlanResult): readonly Consequence[] =>
   plan.consequences.filter(({ severity }) => severity === 'danger')
 
-function summarize({ impact: { breaks }, rejections, changeCount, incomplete }: PlanResult): string {
-  const verdict =
-    breaks.length > 0
-      ? pluralize(breaks.length, 'new problem')
-      : incomplete.length + rejections.length > 0
-        ? 'no new problems found'
-        : 'nothing breaks'
+function summarize(result: PlanResult): string {
+  const { impact, rejections, changeCount, incomplete } = result
+  const concernCount = countConcerns(impact) + listDangers(result).length
+  let verdict = 'nothing breaks'
+  if (impact.breaks.length > 0) verdict = pluralize(impact.breaks.length, 'new problem')
+  else if (incomplete.length + rejections.length > 0) verdict = 'no new problems found'
+  else if (concernCount > 0) verdict = `${pluralize(concernCount, 'effect')} to review`
   return `Plan: ${pluralize(changeCount, 'change')}, ${rejections.length > 0 ? `${rejections.length} rejected, ` : ''}${verdict}`
 }
 
@@ -80,7 +82,10 @@ export function formatPlanResult(result: PlanResult): string {
       ...indentLines(message),
     ]),
     formatForecast(impact),
-    listDangers(result).map(({ text }) => `danger: ${text}`),
+    listDangers(result).flatMap(({ text, refs }) => [
+      `danger: ${text}`,
+      ...refs.map(item => `  ${formatResultObject(toReference(item))}`),
+    ]),
     impact.notPredicted.length > 0 ? [`Not predicted: ${impact.notPredicted.join(', ')}`] : [],
   ]
   return sections.flatMap(lines => lines.map(oneLine).join('\n') || []).join('\n\n')

@@ -89,7 +89,7 @@ export class PhaseTracker {
   }
 
   /** @param retryAt when the next attempt starts, or null if unknown */
-  apply(update: StatusUpdate, retryAt: number | null): void {
+  apply(update: StatusUpdate, retryAt: number | null, readableNamespaces: readonly string[] = []): void {
     switch (update.type) {
       case 'keep':
         return
@@ -105,7 +105,7 @@ export class PhaseTracker {
         if (this.isSynced) this.#setRelisting(update.reason)
         return
       case 'denied':
-        this.#set({ phase: 'denied', error: update.error, readableNamespaces: [], ...this.#getSinceField() })
+        this.#set({ phase: 'denied', error: update.error, readableNamespaces, ...this.#getSinceField() })
         return
       case 'kindNotFound':
         this.isSynced = false

@@ -182,11 +182,20 @@ export class Reflector {
   /** Updates the phase, then waits for the delay or an earlier notification. */
   async #applyDecision({ status, wait, state }: Decision): Promise<void> {
     if (!state.hasResourceVersion) this.#reader.version = ''
+    // A first denial waits for its fallback, or a view would take "no objects" as its final answer.
+    const isFirstDenial =
+      status.type === 'denied' && this.#target.namespace === '' && !this.#phaseTracker.isSynced
+    const checked = isFirstDenial ? this.#api.session.knownNamespaces() : []
+    const readable = checked.length > 0 ? await this.#filterReadable(checked) : []
+    if (this.#isClosed) return
     const delayMs = this.#getDelayMs(wait)
     const retryAt = Number.isFinite(delayMs) ? this.#environment.clock.now() + delayMs : null
-    this.#phaseTracker.apply(status, retryAt)
+    this.#phaseTracker.apply(status, retryAt, readable)
     if (status.type === 'kindNotFound') this.#sink.clear()
-    if (status.type === 'denied') void this.#findReadableNamespaces(this.#api.session.knownNamespaces())
+    if (status.type === 'denied')
+      void this.#findReadableNamespaces(
+        this.#api.session.knownNamespaces().filter(name => !checked.includes(name)),
+      )
     if (wait.type === 'recheck') await this.#waitForRecheck(delayMs)
     else if (delayMs > 0) await this.#retrySignal.wait(delayMs)
   }
@@ -299,12 +308,15 @@ export class Reflector {
   async #findReadableNamespaces(namespaces: readonly string[]): Promise<void> {
     if (this.#target.namespace !== '' || namespaces.length === 0 || this.phase.get().phase !== 'denied')
       return
+    this.#phaseTracker.addReadableNamespaces(await this.#filterReadable(namespaces))
+  }
+
+  async #filterReadable(namespaces: readonly string[]): Promise<readonly string[]> {
     try {
-      this.#phaseTracker.addReadableNamespaces(
-        await this.#api.allowedNamespaces('list', this.#target.resource, namespaces),
-      )
+      return await this.#api.allowedNamespaces('list', this.#target.resource, namespaces)
     } catch (error) {
       this.#environment.log('warn', `cannot check namespace permissions for ${this.#describeTarget()}`, error)
+      return []
     }
   }
 

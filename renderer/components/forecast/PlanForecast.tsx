@@ -86,7 +86,23 @@ function Sections({ impact: { breaks, notes, resolves, effects }, ...options }: 
   return (
     <>
       <LeadingBreaks {...options} label="Breaks now" breaks={now} />
-      <RowGroup label="Later" rows={[...renderBreaks(later, options), ...renderNotes(notes, context)]} />
+      <RowGroup
+        label="Interrupts"
+        rows={renderNotes(
+          notes.filter(({ code }) => code === 'interruption'),
+          context,
+        )}
+      />
+      <RowGroup
+        label="Later"
+        rows={[
+          ...renderBreaks(later, options),
+          ...renderNotes(
+            notes.filter(({ code }) => code !== 'interruption'),
+            context,
+          ),
+        ]}
+      />
       <RowGroup label="Weakens" rows={renderEffects(sections.weakens)} />
       <RowGroup label="Resolves" rows={[...resolvedRows, ...renderEffects(sections.resolves)]} />
       {otherEffects.length > 0 && (

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { getOutageVerdict, getPlanVerdict } from './verdict.ts'
 
-const harmless = { state: 'done', breaks: [], effects: [], gaps: [] } as const
+const harmless = { state: 'done', breaks: [], effects: [], notes: [], gaps: [] } as const
 const effect = { id: 'denied', headline: '', count: 1, causes: [], omittedCauses: 0 }
 
 test.each([

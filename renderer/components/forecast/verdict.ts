@@ -1,5 +1,6 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Impact, OutageForecast } from '#shared/ipc/index.ts'
+import { countConcerns } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 export interface Verdict {
@@ -12,7 +13,7 @@ const runningVerdict: Verdict = { tone: 'unknown', text: 'Checking what would br
 
 /** Only a finished forecast without gaps says that nothing breaks. */
 export function getPlanVerdict(
-  impact: Pick<Impact, 'state' | 'breaks' | 'effects' | 'gaps'> | null,
+  impact: Pick<Impact, 'state' | 'breaks' | 'effects' | 'notes' | 'gaps'> | null,
 ): Verdict {
   if (impact?.state !== 'done') return runningVerdict
   const { breaks, effects, gaps } = impact
@@ -24,9 +25,8 @@ export function getPlanVerdict(
   if (laterCount > 0) return { tone: 'warning', text: `Causes ${pluralize(laterCount, 'problem')} later` }
   if (gaps.length > 0 || effects.some(({ severity }) => severity === 'unknown'))
     return { tone: 'unknown', text: 'Forecast incomplete' }
-  const concerns = effects.filter(({ severity, section }) => severity !== 'info' || section === 'weakens')
-  if (concerns.length > 0)
-    return { tone: 'warning', text: `${pluralize(concerns.length, 'effect')} to review` }
+  const concernCount = countConcerns(impact)
+  if (concernCount > 0) return { tone: 'warning', text: `${pluralize(concernCount, 'effect')} to review` }
   return { tone: 'good', text: 'Nothing is predicted to break' }
 }
 

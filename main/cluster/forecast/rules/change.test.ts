@@ -310,6 +310,23 @@ it.each<Scenario>([
     () => [remove(n1)],
     [],
   ],
+  ...['web:80', 'http://web/', 'web.shop.svc.cluster.local', 'web', 'web:1.2', 'web.other:80'].map(
+    (value, index): Scenario => [
+      `deleting a Service while a workload has the setting ${value}`,
+      [...web(), ...running('Deployment', 'shop/client', ['n2'], { app: { env: [{ name: 'A', value }] } })],
+      item => [item, service, ingress].map(remove),
+      index < 3 ? ['now missing Deployment'] : [],
+    ],
+  ),
+  [
+    'deleting an IngressClass in use',
+    [
+      object('networking.k8s.io/v1', 'IngressClass', 'edge'),
+      object('networking.k8s.io/v1', 'Ingress', 'shop/edge', { spec: { ingressClassName: 'edge' } }),
+    ],
+    item => [remove(item)],
+    ['now missing Ingress'],
+  ],
   ['a cordon under a DaemonSet', web({}, 'DaemonSet', ['n1', 'n2']), () => drain([]), []],
 ])('predicts %s', (_title, objects, toChanges, expected) => {
   expect(forecast(objects, ...toChanges(objects[0]!, objects)).summary).toEqual(expected)
@@ -345,9 +362,9 @@ describe('the cluster as it is', () => {
 
   it.each([
     [[], []],
-    [[quota({ pods: '2' })], ['Deployment web could not finish a rolling update']],
-    [[quota({ pods: '1' })], ['Deployment web could not replace its Pods']],
-    [enforce('never', 'deployments', 'false'), ['Deployment web could not be deployed again']],
+    [[quota({ pods: '2' })], ['Deployment web in shop could not finish a rolling update']],
+    [[quota({ pods: '1' })], ['Deployment web in shop could not replace its Pods']],
+    [enforce('never', 'deployments', 'false'), ['Deployment web in shop could not be deployed again']],
   ])('lists the risks of case %#', (objects, titles) => {
     expect(runSteps(forecastRisks(inputOf(...web(), ...objects))).risks.map(({ title }) => title)).toEqual(
       titles,
@@ -363,7 +380,7 @@ describe('the cluster as it is', () => {
       recovery,
       podCount: 2,
       gaps: [],
-      during: [{ title: 'Service web would have no endpoints' }],
+      during: [{ title: 'Service web in shop would have no endpoints' }],
     })
   })
 

@@ -6,9 +6,16 @@ import type { Forecast } from '#shared/ipc/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { findUnsatisfiableBudgets } from './budgets.ts'
 import { Capacity } from './capacity.ts'
+import { findAbandonedClients } from './clients.ts'
 import { ClusterSide, changedObject } from './clusterSide.ts'
 import { findEndedFailures, findNewFailures, findSettledOutcomes, withDeadlock } from './compare.ts'
-import { ForecastContext, type ForecastInput, notPredicted, type WithGaps } from './context.ts'
+import {
+  ForecastContext,
+  type ForecastInput,
+  notPredicted,
+  type WithGaps,
+  webhookResponses,
+} from './context.ts'
 import { findOrphanedFinalizers, findStorageInUse } from './finalizers.ts'
 import { compareLinks } from './links.ts'
 import { addNotes } from './notes.ts'
@@ -40,6 +47,7 @@ export function* forecastChange(
   const now = [
     ...findSettledOutcomes(settlement),
     ...links.broken,
+    ...findAbandonedClients(settlement),
     ...findStorageInUse(settlement),
     ...(finalizers.now ?? []),
   ]
@@ -47,7 +55,7 @@ export function* forecastChange(
     ...workloads.broken,
     ...findBrokenRestarts(settlement),
     ...findFrozenServices(settlement),
-    ...compareBudgets(settlement),
+    ...withoutExisting(compareBudgets(settlement), now),
     ...(finalizers.later ?? []),
   ]
   // A policy that stops applying breaks nothing. The admission check lists it under Weakens.
@@ -67,7 +75,10 @@ export function* forecastChange(
     repaired,
     true,
   )
-  addNotes(settlement)
+  addNotes(
+    settlement,
+    findNewFailures([...oldFailures, ...failures], yield* settlement.during.findFailures()),
+  )
   return {
     breaks: breaks.map(problem => withOrigin(withDeadlock(problem, settlement), settlement)),
     resolves: problems.filter(({ code }) => !observedCodes.has(code)),
@@ -81,7 +92,9 @@ function listNotPredicted({ rollouts }: Settlement): readonly string[] {
   const names = new Set(rollouts.flatMap(({ next }) => next.webhooks.map(({ name }) => name)))
   return names.size === 0
     ? notPredicted
-    : [...notPredicted, `the response of ${formatNameList([...names], 3)} to new Pods`]
+    : notPredicted.map(topic =>
+        topic === webhookResponses ? `${topic} (new Pods need ${formatNameList([...names], 3)})` : topic,
+      )
 }
 
 function isDeleted({ model }: ClusterSide, { id, namespace, symptom }: GraphResource): boolean {

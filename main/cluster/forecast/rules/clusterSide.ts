@@ -41,7 +41,7 @@ export class ClusterSide {
   readonly context: ForecastContext
   readonly model: ClusterModel
   readonly side: Side
-  readonly #objects = new Map<string, ObjectIndex>()
+  readonly #lists = new Map<string, ObjectListState>()
   readonly #resources = new Map<Kind, ReadonlyMap<string, readonly GraphResource[]>>()
 
   constructor(context: ForecastContext, model: ClusterModel = context.input.model, side: Side = 'before') {
@@ -99,12 +99,13 @@ export class ClusterSide {
 
   /** Whole objects by name. Pass an empty namespace for a cluster-scoped kind. */
   objects({ group, kind }: GroupKind, namespace: string): ReadonlyMap<string, KubeObject> {
-    const scope = this.context.scopeOf(namespace)
-    const index = getOrCreate(this.#objects, `${group}/${kind}|${scope}`, () => {
-      const list = this.model.sources.readKind(group, kind, { namespace: scope, allowPartial: true })
-      return getOrCreate(indexes, list, () => indexObjects(itemsOf(list)))
-    })
-    return index.get(namespace) ?? new Map()
+    const read = (scope: string): ObjectListState =>
+      getOrCreate(this.#lists, `${group}/${kind}|${scope}`, () =>
+        this.model.sources.readKind(group, kind, { namespace: scope }),
+      )
+    const shared = read(this.context.scopeOf(namespace))
+    const list = shared.state === 'unreadable' ? read(namespace) : shared
+    return getOrCreate(indexes, list, () => indexObjects(itemsOf(list))).get(namespace) ?? new Map()
   }
 
   /** Reads objects by name, until there are so many that one watch of their kind is cheaper. */

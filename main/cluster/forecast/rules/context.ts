@@ -18,12 +18,13 @@ export interface ForecastInput {
 /** A result, with what could not be checked apart from the read errors that the model reports. */
 export type WithGaps<Value> = Value & { readonly gaps: readonly string[] }
 
+export const webhookResponses = 'webhook responses'
 export const notPredicted: readonly string[] = [
   'image pulls',
   'crashes and probes',
   'volume and device attachment',
   'operators',
-  'webhook responses',
+  webhookResponses,
 ]
 
 /** For more namespaces, one watch of each kind is cheaper. */

@@ -3,7 +3,7 @@
 import { createLink, internKind, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ForecastNote } from '#shared/ipc/index.ts'
-import { mainOwner, referencesOf } from '#shared/kinds/index.ts'
+import { type Failure, mainOwner, referencesOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { changedObject, hasFieldChanged } from './clusterSide.ts'
@@ -15,10 +15,19 @@ import { findController, isServingPod, labelOf } from './workloads.ts'
 
 const autoscalerKind = internKind({ group: 'autoscaling', kind: 'HorizontalPodAutoscaler' })
 
-export function addNotes(settlement: Settlement): void {
+/** @param temporaryFailures what fails only until the new Pods are ready */
+export function addNotes(settlement: Settlement, temporaryFailures: readonly Failure[]): void {
   const { context } = settlement.before
   const notes = [
     ...findRestarts(settlement),
+    ...temporaryFailures.map(
+      ({ responsibleObject: object, predicted, title }): ForecastNote => ({
+        code: 'interruption',
+        object,
+        title: predicted?.title ?? title,
+        detail: 'This lasts until a new Pod is ready.',
+      }),
+    ),
     ...findInterruptions(settlement),
     ...context.changes.flatMap(change => [
       ...findReverts(settlement, change),
@@ -83,7 +92,7 @@ function findInterruptions({ before, during, after, services }: Settlement): rea
     .map(service => ({
       code: 'interruption',
       object: toLinkedObject(service),
-      title: `Service ${service.name} is interrupted`,
+      title: `Service ${service.name} in ${service.namespace} would be interrupted`,
       detail: 'It has no endpoints until a new Pod is ready.',
     }))
 }
@@ -100,7 +109,7 @@ function findLostClients({ before, after }: Settlement, change: ObjectChange): r
       code: 'interruption',
       object: toLinkedObject(service),
       title: `Service ${service.name} stops serving ${formatNameList(removed)}`,
-      detail: 'Clients that still connect there will fail. Gatehouse cannot see which Pods do.',
+      detail: 'Clients that still connect there will fail. Gatehouse cannot see every client.',
     },
   ]
 }

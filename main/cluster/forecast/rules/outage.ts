@@ -112,7 +112,9 @@ function disruptWebhook(
   const pods = backend === undefined ? [] : findBackendPods(cluster, [backend])
   if (webhook === undefined) gaps.add(`Could not find webhook ${name}.`)
   if (webhook === undefined || pods.length > 0) return { ...noDisruption, pods }
-  gaps.add(`No ready Pod in this cluster serves webhook ${name}, so its recovery cannot be predicted.`)
+  gaps.add(
+    `Webhook ${name} is already down or runs outside the cluster, so its recovery cannot be predicted.`,
+  )
   const resource = cluster.find(
     linkByName(
       cluster.model,
@@ -127,7 +129,7 @@ function disruptWebhook(
       webhook.failurePolicy.value === 'Fail'
         ? `Requests that match webhook ${name} would be blocked`
         : `Webhook ${name} would be bypassed`,
-    detail: `Its rules match ${formatNameList([...new Set(webhook.rules.flatMap(({ resources }) => resources))]) || 'nothing'}.`,
+    detail: `No ready Pod in this cluster serves the webhook. Its rules match ${formatNameList([...new Set(webhook.rules.flatMap(({ resources }) => resources))]) || 'nothing'}.`,
   })
   return {
     ...noDisruption,

@@ -7,7 +7,7 @@ import {
 import { type GraphResource, toLinkedObject } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { Break, BreakStep, ClusterProblem } from '#shared/ipc/index.ts'
-import type { Failure } from '#shared/kinds/index.ts'
+import type { Cause, Failure } from '#shared/kinds/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
@@ -55,6 +55,8 @@ export const observedCodes: ReadonlySet<string> = new Set([
 
 /** The details of these causes only advise how to undo the change. */
 const adviceCodes = new Set(['missing', 'key', 'scaledToZero'])
+
+const maxFailureTitles = 4
 
 /** In order of precedence. */
 const titles: readonly (readonly [Outcome['type'], (subject: string, isPlural: boolean) => string])[] = [
@@ -115,8 +117,15 @@ export function* toBreaks(
   )
   const byCause = Map.groupBy(unique, ({ resource }) => diagnosis.causeOf(resource)?.id)
   return problems.map(problem => {
-    const members = byCause.get(problem.id) ?? []
-    const failure = diagnosis.rootCauses.outages.get(problem.id)?.failures[0]
+    // The problem quotes the error of one member, which therefore comes first.
+    const isQuoted = ({ resource }: Outcome): number =>
+      Number(diagnosis.explain(resource)?.cause.detail === problem.detail)
+    const members = (byCause.get(problem.id) ?? []).toSorted((a, b) => isQuoted(b) - isQuoted(a))
+    const related = diagnosis.rootCauses.outages.get(problem.id)?.failures ?? []
+    const [failure] = related
+    const root = members
+      .map(({ resource }) => diagnosis.explain(resource)?.cause)
+      .find(cause => cause?.id === problem.id)
     const affected = [
       ...new Map(
         [...problem.affected, ...members.map(({ resource }) => toLinkedObject(resource))].map(item => [
@@ -128,7 +137,9 @@ export function* toBreaks(
     const steps = listSteps(problem, members, failure)
     return {
       ...problem,
-      ...(failure === undefined && describeEffect(problem, members)),
+      ...(failure === undefined
+        ? describeEffect(problem, members)
+        : describeFailures(problem, root, related)),
       chain: failure === undefined ? steps.map(({ object }) => object).reverse() : problem.chain,
       affected,
       affectedCount: affected.length,
@@ -138,6 +149,23 @@ export function* toBreaks(
       steps,
     }
   })
+}
+
+function describeCause({ title, detail, code }: Pick<Cause, 'title' | 'detail' | 'code'>): string {
+  return adviceCodes.has(code) ? `${title}.` : `${title}.\n${detail}`.trim()
+}
+
+/** With a known root cause, the evidence and the fix of a failure only describe its symptom. */
+function describeFailures(
+  problem: ClusterProblem,
+  root: Cause | undefined,
+  failures: readonly Failure[],
+): Partial<ClusterProblem> {
+  const others = [...new Set(failures.map(({ title }) => title))]
+    .slice(1, maxFailureTitles)
+    .map(title => `${title}.`)
+  if (root === undefined) return { detail: [problem.detail, ...others].join('\n') }
+  return { detail: [describeCause(root), ...others].join('\n'), evidence: [], suggestedFix: '' }
 }
 
 /** A forecast leads with the effect, because the user already knows what they changed. */
@@ -155,11 +183,11 @@ function describeEffect(
     const namespaces = new Set(resources.map(({ namespace }) => namespace))
     const subject =
       resources.length === 1
-        ? labelOf(first)
+        ? `${labelOf(first)}${first.namespace && ` in ${first.namespace}`}`
         : `${pluralize(resources.length, noun, pluralOf({ kind: noun }))} in ${namespaces.size === 1 ? first.namespace : pluralize(namespaces.size, 'namespace')}`
     return {
       title: format(subject, resources.length > 1),
-      detail: adviceCodes.has(code) ? `${title}.` : `${title}.\n${detail}`.trim(),
+      detail: describeCause({ title, detail, code }),
     }
   }
   return { title, detail }

@@ -2,9 +2,10 @@
 
 import { type GraphResource, internKind, type Link } from '#main/cluster/model/index.ts'
 import { bindingParamReferences, isBuiltInGroup, kindInfo } from '#shared/kinds/index.ts'
-import { textAt } from '#shared/kube/index.ts'
+import { isEqual, type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { type ClusterSide, changedObject, hasFieldChanged } from './clusterSide.ts'
+import { dataOf } from './references.ts'
 import { findPodsOnNode } from './removals.ts'
 import { findController, hasOwnTemplate, isActivePod, isControllerKind, listWorkloads } from './workloads.ts'
 
@@ -48,6 +49,9 @@ export function findReachedWorkloads(cluster: ClusterSide, change: ObjectChange)
   if (scopes.length > 0) return listWorkloads(cluster, scopes.includes('') ? '' : namespace)
   if (!isUsedByPods) return []
   const workloads = listWorkloads(cluster, namespace)
+  // New values cannot keep a Pod from starting.
+  const keysOf = (item: KubeObject | null): unknown => item && Object.keys(dataOf(item)).sort()
+  if (isEqual(keysOf(change.before), keysOf(change.after))) return []
   // Running Pods also show the references that webhooks inject.
   const users = new Set(
     [...cluster.model.graph.referrersOf(link)].map(item =>

@@ -1,4 +1,4 @@
-import { byId } from '#main/cluster/model/index.ts'
+import { byId, isUnhealthy } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { Risks } from '#shared/ipc/index.ts'
 import { Capacity } from './capacity.ts'
@@ -48,7 +48,12 @@ export function* forecastRisks(input: ForecastInput): Steps<Omit<Risks, 'complet
   for (const resource of listWorkloads(cluster, '').toSorted(byId))
     for (const outcome of yield* findWorkloadRisks(capacity, resource.id)) {
       const cause = diagnosis.causeOf(resource)
-      const isListed = outcome.type !== 'deploy' && cause !== null && !observedCodes.has(cause.code)
+      const isListed =
+        outcome.type !== 'deploy' &&
+        cause !== null &&
+        (isUnhealthy(resource)
+          ? !observedCodes.has(cause.code)
+          : cause.id === outcome.explain(diagnosis)?.cause.id)
       if (!isListed) outcomes.push(outcome)
     }
   const risks = [

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Sources } from '#main/cluster/live/index.ts'
 import { getEngineResources } from '#shared/admission/engines/engine.ts'
 import { mayReadConfigMap } from '#shared/admission/engines/kyverno/context.ts'
+import { selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
   getListError,
@@ -126,11 +127,14 @@ export function computeImpactScope(changes: readonly ObjectChange[], sources: So
     ...changed.bindings.flatMap(beforeAndAfter).map(binding => textAt(binding, 'spec', 'policyName')),
     ...engineObjects.flatMap(getAffectedPolicyNames),
   ]
+  const selectingWebhooks = webhooks
+    .flatMap(itemsOf)
+    .filter(item => selectsByChangedLabel(item, namespaceChanges))
   const rules = [
     ...[...allPolicies, ...changed.policies.flatMap(beforeAndAfter), ...engineObjects]
       .filter(({ metadata }) => namespaceChanges.length > 0 || policyNames.includes(metadata.name))
       .flatMap(policy => listAt(policy, 'spec', 'matchConstraints', 'resourceRules')),
-    ...[...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(beforeAndAfter)]
+    ...[...selectingWebhooks, ...changed.webhooks.flatMap(beforeAndAfter)]
       .flatMap(configuration => listOf(configuration.webhooks))
       .flatMap(webhook => listAt(webhook, 'rules')),
   ]
@@ -138,7 +142,7 @@ export function computeImpactScope(changes: readonly ObjectChange[], sources: So
   return {
     changes: [...new Set([...directChanges, ...namespaceChanges])],
     policies: namespaceChanges.length > 0 ? null : policyNames,
-    webhooks: namesOf([...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(beforeAndAfter)]),
+    webhooks: namesOf([...selectingWebhooks, ...changed.webhooks.flatMap(beforeAndAfter)]),
     namespaces: directChanges.length > 0 ? [] : namesOf(namespaceChanges.flatMap(beforeAndAfter)),
     gaps: [
       ...(listError !== undefined && changes.some(isLikelyParameter)
@@ -153,6 +157,12 @@ export function computeImpactScope(changes: readonly ObjectChange[], sources: So
         : []),
     ],
   }
+}
+
+function selectsByChangedLabel({ webhooks }: KubeObject, changes: readonly ObjectChange[]): boolean {
+  return listOf(webhooks)
+    .flatMap(webhook => selectorAt(webhook, 'namespaceSelector') ?? [])
+    .some(({ key }) => changes.some(differsAt('metadata', 'labels', key)))
 }
 
 /** Parameters are almost always ConfigMaps or custom resources. */
