@@ -254,7 +254,7 @@ it('reports forbidden kinds and marks the preview incomplete', async () => {
     expect(preview.isComplete).toBe(false)
     expect(consequenceText(preview)).toMatch(/these resources could not be listed: .*pods/)
     const plan = await viewer.plan(deleteOperation(), viewer.ref('configmaps', 'readable', 'default'))
-    expect((await viewer.forecast(plan)).gaps.join()).toMatch(/pods|deployments/i)
+    expect((await viewer.forecast(plan)).gaps.join()).toMatch(/cannot list them: .*Deployment.*Pod/)
     expect(consequenceText(preview)).not.toMatch(/configmaps/)
   } finally {
     await viewer.stop()
