@@ -327,6 +327,12 @@ it.each<Scenario>([
     item => [remove(item)],
     ['now missing Ingress'],
   ],
+  [
+    'a Service without ports',
+    web(),
+    () => [set(service, 'spec.ports', []), remove(ingress)],
+    ['note interruption'],
+  ],
   ['a cordon under a DaemonSet', web({}, 'DaemonSet', ['n1', 'n2']), () => drain([]), []],
 ])('predicts %s', (_title, objects, toChanges, expected) => {
   expect(forecast(objects, ...toChanges(objects[0]!, objects)).summary).toEqual(expected)

@@ -161,6 +161,8 @@ function missesDeclaredPort(old: PortEndpoints, current: PortEndpoints): boolean
     pods.flatMap(({ pod }) => podPorts(pod?.spec).map(({ number }) => number))
   const targetOf = ({ port, pods: [pod] }: PortEndpoints): number | undefined =>
     pod && resolveTarget(port, pod)
+  // A headless Service without ports only publishes addresses.
+  if (at(current.port, 'port') === undefined) return false
   const oldDeclared = listDeclared(old)
   const declared = listDeclared(current)
   if (!oldDeclared.includes(targetOf(old)) || declared.length === 0 || declared.includes(targetOf(current)))
