@@ -37,10 +37,15 @@ export function explainTargetPort(
   })
 }
 
-export function explainBackendPort(route: GraphResource, model: ClusterModel): Explanation | null {
+/** @param isStrict whether to accept only what the Ingress API specifies */
+export function explainBackendPort(
+  route: GraphResource,
+  model: ClusterModel,
+  isStrict = false,
+): Explanation | null {
   // ingress-nginx also accepts a targetPort, and it may be the default class.
   const mayBeNginx = route.kind.kind === 'Ingress' && /^$|nginx/.test(textAt(route.networkSpec, 'className'))
-  const fields = mayBeNginx ? ['port', 'name', 'targetPort'] : ['port', 'name']
+  const fields = mayBeNginx && !isStrict ? ['port', 'name', 'targetPort'] : ['port', 'name']
   for (const backend of listAt(route.networkSpec, 'backends')) {
     const port = at(backend, 'port', 'number') || at(backend, 'port', 'name') || at(backend, 'port')
     const id = `/${textAt(backend, 'kind') || 'Service'}|${textAt(backend, 'namespace') || route.namespace}/${textAt(backend, 'name')}`

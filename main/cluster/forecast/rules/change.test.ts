@@ -333,6 +333,12 @@ it.each<Scenario>([
     () => [set(service, 'spec.ports', []), remove(ingress)],
     ['note interruption'],
   ],
+  [
+    'a backend port that only some controllers accept',
+    web(),
+    () => [set(ingress, 'spec.defaultBackend.service.port', { name: 'http' })],
+    ['gap'],
+  ],
   ['a cordon under a DaemonSet', web({}, 'DaemonSet', ['n1', 'n2']), () => drain([]), []],
 ])('predicts %s', (_title, objects, toChanges, expected) => {
   expect(forecast(objects, ...toChanges(objects[0]!, objects)).summary).toEqual(expected)

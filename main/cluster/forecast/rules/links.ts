@@ -27,7 +27,7 @@ import { arePodsExpected, isExpected } from './expected.ts'
 import type { Comparison, Outcome } from './outcomes.ts'
 import type { Settlement } from './settle.ts'
 import { findRoutes } from './traffic.ts'
-import { isControllerKind } from './workloads.ts'
+import { isControllerKind, labelOf } from './workloads.ts'
 
 const linkedKinds = new Set(commonKinds.map(internKind))
 /** The causes that follow from specs alone. */
@@ -44,6 +44,10 @@ export function* compareLinks(settlement: Settlement): Steps<Comparison> {
     const old = before.find(toLink(before.model, toLinkedObject(resource)))
     const oldCauses = old === undefined ? [] : listLinkCauses(before, current, old)
     const causes = listLinkCauses(after, planned, resource)
+    if (causes.length === 0 && needsTargetPort(after, resource) && !(old && needsTargetPort(before, old)))
+      after.context.gaps.add(
+        `A backend port of ${labelOf(resource)} matches only a targetPort of its Service. ingress-nginx accepts that, but other controllers do not.`,
+      )
     const added = causes.find(
       ({ cause }) =>
         !oldCauses.some(item => item.cause.id === cause.id && item.cause.title === cause.title) &&
@@ -53,6 +57,10 @@ export function* compareLinks(settlement: Settlement): Steps<Comparison> {
     else if (old !== undefined && oldCauses.length > 0 && causes.length === 0) repaired.push(old)
   }
   return { broken, repaired }
+}
+
+function needsTargetPort({ model }: ClusterSide, route: GraphResource): boolean {
+  return isRoute(route.kind) && explainBackendPort(route, model, true) !== null
 }
 
 function describeBrokenLink({ kind }: GraphResource): Pick<Outcome, 'type' | 'status'> {
