@@ -170,3 +170,26 @@ it('warns before a namespace opts in to a webhook that mutates ReplicaSets', asy
   )
   expect(JSON.stringify(forecast)).toContain('create ReplicaSets endlessly')
 })
+
+it('checks more references than a view has watches', async () => {
+  for (let index = 0; index < 20; index++) {
+    const namespace = `team-${index}`
+    const envFrom = Array.from({ length: 15 }, (_, item) => ({ secretRef: { name: `secret-${item}` } }))
+    await platform.api.create(object('v1', 'Namespace', namespace))
+    await Promise.all(
+      envFrom.map(({ secretRef }) =>
+        platform.api.create(object('v1', 'Secret', `${namespace}/${secretRef.name}`)),
+      ),
+    )
+    const template = { spec: { restartPolicy: 'Never', containers: [{ ...container, envFrom }] } }
+    await platform.api.create(
+      object('batch/v1', 'CronJob', `${namespace}/report`, {
+        spec: { schedule: '0 3 29 2 *', jobTemplate: { spec: { template } } },
+      }),
+    )
+  }
+  const forecast = await plan(
+    await file(object('scheduling.k8s.io/v1', 'PriorityClass', 'unused', { value: 1 })),
+  )
+  expect(forecast).toMatchObject({ breaks: [], incomplete: [] })
+})

@@ -1,4 +1,4 @@
-import { Diagnosis, type DiagnosisInputs } from '#main/cluster/diagnosis/index.ts'
+import { Diagnosis, type DiagnosisInputs, getRequiredLinks } from '#main/cluster/diagnosis/index.ts'
 import {
   type ClusterModel,
   type GraphResource,
@@ -131,16 +131,17 @@ export class ClusterSide {
     return admission.findFailures(model, this.model)
   }
 
-  diagnose(
-    failures: readonly Failure[] = [],
-    predict: DiagnosisInputs['predict'] = () => undefined,
-  ): Diagnosis {
+  diagnose(failures: readonly Failure[] = [], predict?: DiagnosisInputs['predict']): Diagnosis {
     const reports = [{ failures, complete: true, unreadable: [], staleSince: null }]
     return new Diagnosis({
       model: this.model,
       evidence: { reports, trace: () => undefined },
       now: this.context.input.now,
-      predict,
+      predict: (resource, context) => {
+        // The diagnosis would watch each referenced object by name, which many namespaces cannot afford.
+        if (this.context.isClusterWide) for (const link of getRequiredLinks(resource)) this.find(link)
+        return predict?.(resource, context)
+      },
     })
   }
 }
