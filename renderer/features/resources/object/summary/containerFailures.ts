@@ -50,7 +50,10 @@ export function omitDuplicateMessages(
   cause: Cause | null,
 ): readonly ContainerFailure[] {
   if (cause === null) return failures
-  const causeText = `${cause.title}\n${cause.detail}`
+  // The kubelet words a missing object differently than its cause does.
+  const missing = cause.code === 'missing' ? cause.responsibleObject : null
+  const kubeletText = missing === null ? '' : `${missing.kind.toLowerCase()} "${missing.name}" not found`
+  const causeText = `${cause.title}\n${cause.detail}\n${kubeletText}`
   return failures.flatMap(failure => {
     // The cause may have truncated the message.
     if (failure.message === '' || !causeText.includes(failure.message.slice(0, 200))) return [failure]
