@@ -339,6 +339,14 @@ it.each<Scenario>([
     () => [set(ingress, 'spec.defaultBackend.service.port', { name: 'http' })],
     ['gap'],
   ],
+  ...['web:80', 'web:81'].map(
+    (value, index): Scenario => [
+      `moving a Service to port 81 while a client uses ${value}`,
+      [...web(), ...running('Deployment', 'shop/client', ['n2'], { app: { env: [{ name: 'A', value }] } })],
+      () => [set(service, 'spec.ports.0.port', 81), remove(ingress)],
+      [...(index === 0 ? ['now servicePort Deployment'] : []), 'note interruption'],
+    ],
+  ),
   ['a cordon under a DaemonSet', web({}, 'DaemonSet', ['n1', 'n2']), () => drain([]), []],
 ])('predicts %s', (_title, objects, toChanges, expected) => {
   expect(forecast(objects, ...toChanges(objects[0]!, objects)).summary).toEqual(expected)

@@ -1,8 +1,8 @@
-/** Finds what still needs a deleted Service or IngressClass, although Kubernetes does not require the reference. */
+/** Finds what still needs a deleted Service, Service port or IngressClass, although Kubernetes does not require the reference. */
 
-import { createExplanation, explainMissing } from '#main/cluster/diagnosis/index.ts'
-import { internKind, type Link } from '#main/cluster/model/index.ts'
-import { longRunningWorkloads, podSpecOf } from '#shared/kinds/index.ts'
+import { createExplanation, explainMissing, toUnlinkedObject } from '#main/cluster/diagnosis/index.ts'
+import { type GraphResource, internKind, type Link } from '#main/cluster/model/index.ts'
+import { getServicePorts, longRunningWorkloads, podSpecOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { findSelected } from './endpoints.ts'
@@ -13,8 +13,10 @@ import { isServingPod } from './workloads.ts'
 
 export function findAbandonedClients({ before, after }: Settlement): readonly Outcome[] {
   return before.context.changes.flatMap(({ before: object, after: result }) => {
-    if (object === null || result !== null) return []
+    if (object === null) return []
     const link = before.linkTo(object)
+    if (result !== null)
+      return link.kind.key === '/Service' ? findPortClients(after, link, object, result) : []
     if (link.kind.key === '/Service') return findServiceClients(before, after, link)
     if (link.kind.key !== 'networking.k8s.io/IngressClass') return []
     return after.model
@@ -33,18 +35,14 @@ export function findAbandonedClients({ before, after }: Settlement): readonly Ou
 function findServiceClients(before: ClusterSide, after: ClusterSide, link: Link): readonly Outcome[] {
   const service = before.find(link)
   if (service === undefined || !findSelected(before, service).some(isServingPod)) return []
-  const clients = longRunningWorkloads
-    .flatMap(kind => [...after.objects(kind, link.namespace).values()])
-    .filter(object => getDesiredCount(object) > 0 && namesHost(object, link))
-    .flatMap(object => after.model.graph.get(after.linkTo(object).id) ?? [])
-    .map(
-      (resource): Outcome => ({
-        type: 'reference',
-        resource,
-        status: 'Uses its DNS name',
-        explain: () => explainMissing(null, link),
-      }),
-    )
+  const clients = findClients(after, link).map(
+    (resource): Outcome => ({
+      type: 'reference',
+      resource,
+      status: 'Uses its DNS name',
+      explain: () => explainMissing(null, link),
+    }),
+  )
   if (at(service.networkSpec, 'type') !== 'LoadBalancer' || !findSelected(after, service).some(isServingPod))
     return clients
   const explanation = createExplanation('loadBalancer', service, {
@@ -57,15 +55,50 @@ function findServiceClients(before: ClusterSide, after: ClusterSide, link: Link)
   ]
 }
 
+function findPortClients(
+  cluster: ClusterSide,
+  link: Link,
+  before: KubeObject,
+  after: KubeObject,
+): readonly Outcome[] {
+  // Without a cluster IP, clients connect directly, on any port.
+  if (at(after, 'spec', 'clusterIP') === 'None' || at(after, 'spec', 'type') === 'ExternalName') return []
+  const kept = getServicePorts(after).map(({ port }) => port)
+  return getServicePorts(before)
+    .filter(({ port }) => !kept.includes(port))
+    .flatMap(({ port }) => {
+      const explanation = createExplanation('servicePort', cluster.find(link) ?? toUnlinkedObject(link), {
+        title: `Service ${link.name} has no port ${port}`,
+        key: `${link.id}|${port}`,
+      })
+      return findClients(cluster, link, port).map(
+        (resource): Outcome => ({
+          type: 'reference',
+          resource,
+          status: `Uses port ${port}`,
+          explain: () => explanation,
+        }),
+      )
+    })
+}
+
+function findClients(cluster: ClusterSide, link: Link, port?: number): readonly GraphResource[] {
+  return longRunningWorkloads
+    .flatMap(kind => [...cluster.objects(kind, link.namespace).values()])
+    .filter(object => getDesiredCount(object) > 0 && namesHost(object, link, port))
+    .flatMap(object => cluster.model.graph.get(cluster.linkTo(object).id) ?? [])
+}
+
 /** Looks for addresses such as `cart:7070`, `http://cart/` and `cart.shop.svc`. A bare name could be anything. */
-function namesHost(workload: KubeObject, { namespace, name }: Link): boolean {
-  if (at(workload, 'spec', 'serviceName') === name) return true
+function namesHost(workload: KubeObject, { namespace, name }: Link, onlyPort?: number): boolean {
+  if (onlyPort === undefined && at(workload, 'spec', 'serviceName') === name) return true
   const texts = listAt(podSpecOf(workload), 'containers').flatMap(container => [
     ...listAt(container, 'args'),
     ...listAt(container, 'env').map(item => textAt(item, 'value')),
   ])
   return texts
     .flatMap(text => [...String(text).matchAll(addressPattern)])
+    .filter(([, , , port]) => onlyPort === undefined || port === `:${onlyPort}`)
     .some(([, prefix, host = '', port]) =>
       host === name
         ? prefix === '//' || port !== undefined
