@@ -36,7 +36,8 @@ function findToleration(pod: unknown, taint: unknown): unknown {
       case 'Lt':
         return Number.parseInt(textAt(taint, 'value'), 10) < Number(value)
       default:
-        return value === textAt(taint, 'value')
+        // An empty key is valid only with Exists.
+        return textAt(toleration, 'key') !== '' && value === textAt(taint, 'value')
     }
   })
 }

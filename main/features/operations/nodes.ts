@@ -2,6 +2,7 @@ import { describeLoadGaps, readModel } from '#main/cluster/model/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { at, isMapping, itemsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { isEvictedByTaint } from '#shared/scheduling/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { toTarget } from './listing.ts'
 import { validateMetadataChanges } from './metadata.ts'
@@ -113,7 +114,7 @@ async function describeTaintEvictions(
   )
   const evicted = pods
     .map(pod => toTarget(podInfo, pod))
-    .filter(({ object }) => !taints.every(taint => toleratesIndefinitely(object, taint)))
+    .filter(({ object }) => taints.some(taint => isEvictedByTaint(object, taint)))
   const summary = taints.map(formatTaint).join(', ')
   const isIncomplete = describeLoadGaps(status).length > 0 || nodes.length > maxCheckedNodes
   const caveat = isIncomplete ? ' Some Pods could not be checked.' : ''
@@ -122,17 +123,4 @@ async function describeTaintEvictions(
       ? `The taint ${summary} will not evict any existing Pods.${caveat}`
       : `The taint ${summary} will evict ${pluralize(evicted.length, 'Pod')}, immediately or after tolerationSeconds. PodDisruptionBudgets are ignored.${caveat}`
   return [createConsequence(evicted.length === 0 && !isIncomplete ? 'info' : 'danger', text, evicted)]
-}
-
-/** Ignores time-limited tolerations. Source: ToleratesTaint in k8s.io/api, core/v1/toleration.go. */
-export function toleratesIndefinitely(pod: unknown, { key, value, effect }: Taint): boolean {
-  return listAt(pod, 'spec', 'tolerations').some(toleration => {
-    const operator = textAt(toleration, 'operator') || 'Equal'
-    const tolerationKey = textAt(toleration, 'key')
-    if (at(toleration, 'tolerationSeconds') !== undefined) return false
-    if (textAt(toleration, 'effect') !== '' && textAt(toleration, 'effect') !== effect) return false
-    if (tolerationKey !== '' && tolerationKey !== key) return false
-    if (tolerationKey === '' && operator !== 'Exists') return false
-    return operator === 'Exists' || (operator === 'Equal' && textAt(toleration, 'value') === value)
-  })
 }

@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { effectivePropagation } from '#main/features/writes/plan/propagation.ts'
 import { extractKeywords } from '#shared/kinds/index.ts'
+import { isEvictedByTaint } from '#shared/scheduling/index.ts'
 import { targetFixture } from '#test/support/operations.ts'
 import { findKnownFinalizer } from './deletion/knownFinalizers.ts'
 import { formatKindCounts } from './deletion/preview.ts'
 import { generateJobName } from './jobs.ts'
 import { getDataValue, listDataKeys } from './keys.ts'
 import { validateDataKeys, validateMetadataChanges } from './metadata.ts'
-import { applyTaintChanges, toleratesIndefinitely } from './nodes.ts'
+import { applyTaintChanges } from './nodes.ts'
 import { getPatchIntent, replaceIfUnchanged } from './patches.ts'
 import { restartConsequences } from './rollouts.ts'
 import { getScaleSideEffects } from './scale.ts'
@@ -120,7 +121,7 @@ describe('taints', () => {
     [{ value: 'v' }, false],
     [{ key: 'k', operator: 'Exists', tolerationSeconds: 300 }, false],
   ])('checks whether %j tolerates the taint indefinitely (expected: %s)', (toleration, expected) => {
-    expect(toleratesIndefinitely({ spec: { tolerations: [toleration] } }, taint)).toBe(expected)
+    expect(!isEvictedByTaint({ spec: { tolerations: [toleration] } }, taint)).toBe(expected)
   })
 })
 

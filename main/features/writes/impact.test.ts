@@ -6,28 +6,25 @@ import { createImpactHandlers } from './impact.ts'
 import { noImpact } from './predictor.ts'
 
 const liveCluster: SnapshotChecks = { isSnapshot: () => false, sourcesFor: (_context, sources) => sources }
+const writes = {
+  getChanges: () => ({
+    context: 'a' as ContextId,
+    changes: [],
+    unpreviewed: [],
+    rejections: [],
+    caveats: [],
+  }),
+}
 
 test('closes the open streams if opening another stream throws', () => {
   const close = vi.fn()
-  const handlers = createImpactHandlers(
-    liveCluster,
-    {
-      getChanges: () => ({
-        context: 'a' as ContextId,
-        changes: [],
-        unpreviewed: [],
-        rejections: [],
-        caveats: [],
-      }),
+  const handlers = createImpactHandlers(liveCluster, writes, [
+    () => ({ nextValue: () => undefined, update: () => undefined, close }),
+    () => null,
+    () => {
+      throw new Error('The context is closed.')
     },
-    [
-      () => ({ nextValue: () => undefined, update: () => undefined, close }),
-      () => null,
-      () => {
-        throw new Error('The context is closed.')
-      },
-    ],
-  )
+  ])
   expect(() => handlers['impact.ofPlan']({ plan: 'p', steps: [0] }, () => undefined)).toThrow(
     'context is closed',
   )
@@ -41,15 +38,7 @@ test.each<[Impact['state'][], Impact['state']]>([
 ])('combines the states %j into %s', (states, expected) => {
   const handlers = createImpactHandlers(
     liveCluster,
-    {
-      getChanges: () => ({
-        context: 'a' as ContextId,
-        changes: [],
-        unpreviewed: [],
-        rejections: [],
-        caveats: [],
-      }),
-    },
+    writes,
     states.map(state => () => ({
       nextValue: () => ({ ...noImpact, state }),
       update: () => undefined,

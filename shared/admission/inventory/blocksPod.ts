@@ -3,7 +3,7 @@ import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type { Labels } from '#shared/kube/index.ts'
 import { webhookMatches } from './chains.ts'
 
-const podCreateRequest = {
+export const podCreateRequest = {
   operation: 'CREATE',
   group: '',
   version: 'v1',

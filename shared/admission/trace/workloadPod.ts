@@ -10,6 +10,7 @@ import {
   textAt,
   withImplicitGroups,
 } from '#shared/kube/index.ts'
+import { selectNodeByName } from '#shared/scheduling/index.ts'
 
 /** Placeholders for values that exist only after the workload is stored. */
 const placeholderHash = 'xxxxxxxxxx'
@@ -186,9 +187,7 @@ function getDaemonSetAdditions(owner: OwnerReference, spec: JsonObject, object: 
   const affinity = objectOf(podSpec.affinity)
   const nodeAffinity = {
     ...objectOf(affinity.nodeAffinity),
-    requiredDuringSchedulingIgnoredDuringExecution: {
-      nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['xxxxx'] }] }],
-    },
+    requiredDuringSchedulingIgnoredDuringExecution: objectOf(selectNodeByName('xxxxx')),
   }
   const generation = textAt(object, 'metadata', 'annotations', 'deprecated.daemonset.template.generation')
   return {

@@ -2,6 +2,7 @@
 
 import { createExplanation, idOfObject } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, type Link, linkByName } from '#main/cluster/model/index.ts'
+import { podCreateRequest } from '#shared/admission/inventory/blocksPod.ts'
 import { ruleMatches } from '#shared/admission/model/rules.ts'
 import { readWebhooks, serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { getOrCreate, type Steps } from '#shared/async/index.ts'
@@ -15,14 +16,6 @@ import { toDeletion } from './removals.ts'
 import { settle } from './settle.ts'
 import { findController, isServingPod } from './workloads.ts'
 
-const podCreation = {
-  operation: 'CREATE',
-  group: '',
-  version: 'v1',
-  resource: 'pods',
-  subresource: '',
-  namespaced: true,
-}
 const parsedWebhooks = new WeakMap<KubeObject, readonly Webhook[]>()
 
 export function listWebhooks(cluster: ClusterSide): readonly Webhook[] {
@@ -42,7 +35,7 @@ export function listPodWebhookServices(cluster: ClusterSide): readonly Link[] {
   return listWebhooks(cluster)
     .filter(
       ({ failurePolicy, rules }) =>
-        failurePolicy.value === 'Fail' && rules.some(rule => ruleMatches(rule, podCreation)),
+        failurePolicy.value === 'Fail' && rules.some(rule => ruleMatches(rule, podCreateRequest)),
     )
     .flatMap(webhook => linkToBackend(cluster, webhook) ?? [])
 }

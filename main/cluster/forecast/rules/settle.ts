@@ -10,20 +10,14 @@ import { deriveSlices, findTouchedServices } from './endpoints.ts'
 import { finishRollout, type Rollout, withBlocker } from './rollout.ts'
 import { planRollouts } from './rolloutPlans.ts'
 import { labelOf } from './workloads.ts'
-import { applyWrites } from './writes.ts'
+import { type AppliedWrites, applyWrites } from './writes.ts'
 
 /** The cluster once the built-in controllers have reacted to changes. It is derived without a clock. */
-export interface Settlement {
+export interface Settlement extends Pick<AppliedWrites, 'changes' | 'origins' | 'workloadIds'> {
   readonly before: ClusterSide
   /** With the changes and the Pods that they stop, before any new Pod is ready. */
   readonly during: ClusterSide
   readonly after: ClusterSide
-  /** The given changes, and the deletions that follow from them. */
-  readonly changes: readonly ObjectChange[]
-  /** The given changes that affect each workload or delete each object, by its ID. */
-  readonly origins: ReadonlyMap<string, readonly ObjectChange[]>
-  /** The IDs of the workloads that the changes can affect. */
-  readonly workloadIds: ReadonlySet<string>
   readonly rollouts: readonly Rollout[]
   /** Why workloads do not get the Pods that they need now, by ID. */
   readonly blockers: ReadonlyMap<string, Explanation>

@@ -13,8 +13,11 @@ import { findController, isActivePod, isControllerKind, labelOf, outlineOf } fro
 /** The cluster after writes and garbage collection, before workloads react. */
 export interface AppliedWrites {
   readonly planned: ClusterSide
+  /** The given changes, and the deletions that follow from them. */
   readonly changes: readonly ObjectChange[]
+  /** The given changes that affect each workload or delete each object, by its ID. */
   readonly origins: ReadonlyMap<string, readonly ObjectChange[]>
+  /** The IDs of the workloads that the changes can affect. */
   readonly workloadIds: ReadonlySet<string>
   /** Evictions that are not applied yet, by Pod ID. */
   readonly held: ReadonlyMap<string, HeldEviction>
