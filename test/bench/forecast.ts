@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import type { Plan } from '#shared/ipc/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import { pause } from './browser.ts'
 import { percentile, report } from './figures.ts'
 import { withFakeCluster } from './main.ts'
@@ -45,9 +46,20 @@ async function benchCluster(id: string, session: Session): Promise<void> {
     namespace,
     name: `service-${round + 1}`,
   })
-  const patch = JSON.stringify([{ op: 'add', path: '/spec/selector/tier', value: 'misspelled' }])
+  const planAdd = (kind: string, ref: ObjectRef, path: string, value: unknown): Promise<Plan> =>
+    client.call('writes.planPatch', {
+      context,
+      ref,
+      kind,
+      patch: JSON.stringify([{ op: 'add', path, value }]),
+    })
+  const admissionRef = (resource: string, name: string): ObjectRef => ({
+    resource: { group: 'admissionregistration.k8s.io', version: 'v1', resource },
+    namespace: '',
+    name,
+  })
   await measure(session, `${id}.selector`, '1000', 1, round =>
-    client.call('writes.planPatch', { context, ref: refTo('', 'services', round), kind: 'Service', patch }),
+    planAdd('Service', refTo('', 'services', round), '/spec/selector/tier', 'misspelled'),
   )
   await measure(session, `${id}.restart`, '1000', 0, round =>
     client.call('operations.plan', {
@@ -62,6 +74,25 @@ async function benchCluster(id: string, session: Session): Promise<void> {
       targets: [{ ...refTo('', 'nodes', round), namespace: '', name: `worker-${round + 1}` }],
       operation: drain,
     }),
+  )
+  await measure(session, `${id}.configmap`, '1000', 0, round =>
+    planAdd('ConfigMap', refTo('', 'configmaps', round), '/data', { level: 'debug' }),
+  )
+  await measure(session, `${id}.webhook`, '1000', 0, round =>
+    planAdd(
+      'ValidatingWebhookConfiguration',
+      admissionRef('validatingwebhookconfigurations', `hook-${2 * round}`),
+      `/webhooks/${round}/timeoutSeconds`,
+      5,
+    ),
+  )
+  await measure(session, `${id}.policy`, '1000', 0, round =>
+    planAdd(
+      'ValidatingAdmissionPolicy',
+      admissionRef('validatingadmissionpolicies', `policy-${round}`),
+      '/spec/validations/-',
+      { expression: "object.metadata.name != 'banned'" },
+    ),
   )
 
   await app.monitorEventLoop()
@@ -93,7 +124,7 @@ async function measure(
       plan: plan.id,
       steps: plan.steps.map(({ index }) => index),
     })
-    const { breaks, gaps } = await stream.until(({ state }) => state === 'done', 60_000)
+    const { breaks, gaps } = await stream.until(({ state }) => state === 'done', 300_000)
     durations.push(performance.now() - start)
     longestTask = Math.max(longestTask, (await app.loopStats()).longestTask)
     assert.deepEqual(gaps, [])
