@@ -6,12 +6,16 @@ const error = { kind: 'denied', message: 'pods is forbidden' }
 
 function createRestrictedCluster() {
   const watchedNamespaces = new Set<string>()
+  const loadingNamespaces = new Set<string>()
   const cluster = { phase: { phase: 'denied', error, readableNamespaces: ['shop'] } }
   const watchObjects = (_api: unknown, { namespace }: { namespace: string }) => {
     watchedNamespaces.add(namespace)
+    const getPhase = () => ({ phase: loadingNamespaces.has(namespace) ? 'loading' : 'live' })
     return {
-      phase: { get: () => (namespace === '' ? cluster.phase : { phase: 'live' }) },
-      isSynced: true,
+      phase: { get: () => (namespace === '' ? cluster.phase : getPhase()) },
+      get isSynced() {
+        return !loadingNamespaces.has(namespace)
+      },
       objects: new Map([[`${namespace}/web`, { metadata: { name: 'web', namespace } }]]),
       subscribe: () => () => undefined,
       release: () => watchedNamespaces.delete(namespace),
@@ -20,6 +24,7 @@ function createRestrictedCluster() {
   return {
     watchSet: new WatchSet({} as never, { objects: watchObjects } as never, () => undefined),
     watchedNamespaces,
+    loadingNamespaces,
     cluster,
   }
 }
@@ -51,4 +56,17 @@ it('releases the fallback watches when their query is no longer read', () => {
   expect(watchedNamespaces.size).toBe(2)
   watchSet.releaseUnused()
   expect(watchedNamespaces.size).toBe(0)
+})
+
+it.each([[['shop']], [['shop', 'labs']]])('stays loading until all of %j are listed', readableNamespaces => {
+  const { watchSet, loadingNamespaces, cluster } = createRestrictedCluster()
+  const query = { info, allowPartial: true } as never
+  cluster.phase = { ...cluster.phase, readableNamespaces }
+  loadingNamespaces.add('shop')
+  expect(watchSet.read(query)).toEqual({ state: 'loading' })
+  loadingNamespaces.clear()
+  expect(watchSet.read(query)).toMatchObject({
+    items: readableNamespaces.map(namespace => ({ metadata: { namespace } })),
+    partialError: error,
+  })
 })

@@ -53,8 +53,12 @@ export class WatchSet {
     const result = getResult(entry)
     if (!query.allowPartial || !info.namespaced || namespace !== '') return result
     entry.fallback.update(entry.watch.phase.get())
-    const namespaceResults = entry.fallback.watches.map(getResult).filter(part => part.state === 'known')
-    if (result.state !== 'unreadable' || namespaceResults.length === 0) return result
+    if (result.state !== 'unreadable') return result
+    const parts = entry.fallback.watches.map(getResult)
+    // A command takes the first result that is not loading as final.
+    if (parts.some(part => part.state === 'loading')) return { state: 'loading' }
+    const namespaceResults = parts.filter(part => part.state === 'known')
+    if (namespaceResults.length === 0) return result
     const staleSince = namespaceResults.find(part => part.staleSince !== null)?.staleSince ?? null
     return {
       state: 'known',
