@@ -175,6 +175,7 @@ test('edits one of 5,500 keys responsively, and reports missing permissions up f
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog')).toContainText('Select Cancel to discard them')
   await measureStep('review', 8000, () => page.keyboard.press('Control+Enter'), 'Apply to')
+  await measureStep('forecast', 2000, () => expect(sendButton(page)).toBeEnabled(), 'Apply to')
   await sendButton(page).click()
   await expect(page.getByRole('list', { name: 'Results' })).toContainText('done')
   const { stdout } = await cluster.kubectl(['get', 'configmap', 'many', '-o', 'json'])

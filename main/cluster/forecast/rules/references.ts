@@ -1,14 +1,22 @@
 import { type Explanation, explainMissing, explainMissingKey } from '#main/cluster/diagnosis/index.ts'
 import { createLink, type Link, pvcKind, secretKind } from '#main/cluster/model/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { referencesOf } from '#shared/kinds/index.ts'
-import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { areKeysExpected, isExpected } from './expected.ts'
 import { isBuiltInObject } from './removals.ts'
 
-/** The values of a ConfigMap or Secret, by key. */
-export function dataOf(object: KubeObject | null): Readonly<Record<string, unknown>> {
-  return { ...fieldsOf(object?.data), ...fieldsOf(object?.binaryData), ...fieldsOf(object?.stringData) }
+const mergedData = new WeakMap<KubeObject, Fields>()
+
+/** The values of a ConfigMap or Secret, by key. Cached, because rules call it for each of thousands of keys. */
+export function dataOf(object: KubeObject | null): Fields {
+  if (object === null) return {}
+  return getOrCreate(mergedData, object, () => ({
+    ...fieldsOf(object.data),
+    ...fieldsOf(object.binaryData),
+    ...fieldsOf(object.stringData),
+  }))
 }
 
 /**
