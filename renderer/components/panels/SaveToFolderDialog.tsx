@@ -41,7 +41,8 @@ export function SaveToFolderDialog({ title, save, onClose }: SaveToFolderDialogP
         savedPath !== null ? (
           <>
             <Button onPress={() => void copyText(savedPath, 'path')}>Copy path</Button>
-            <Button variant="primary" onPress={onClose} autoFocus>
+            {/* Without a key, React reuses Cancel, which does not take the focus. */}
+            <Button key="close" variant="primary" onPress={onClose} autoFocus>
               Close
             </Button>
           </>

@@ -61,6 +61,7 @@ test('traces a Gatekeeper denial, saves it as a test, and opens rules from paste
   await dialog.getByRole('textbox', { name: 'Folder' }).fill(folder)
   await dialog.getByRole('button', { name: 'Save' }).click()
   await expect(dialog.getByRole('button', { name: 'Copy path' })).toBeVisible()
+  await expect(page.locator(':focus')).toHaveText('Close')
   await page.keyboard.press('Escape')
   expect(await readdir(folder)).toEqual(['deployment-trial-test.yaml'])
   expect(await runCli(['test', folder], { home: folder })).toMatchObject({
