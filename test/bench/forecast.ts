@@ -78,22 +78,29 @@ async function benchCluster(id: string, session: Session): Promise<void> {
   await measure(session, `${id}.configmap`, '1000', 0, round =>
     planAdd('ConfigMap', refTo('', 'configmaps', round), '/data', { level: 'debug' }),
   )
-  await measure(session, `${id}.webhook`, '1000', 0, round =>
-    planAdd(
-      'ValidatingWebhookConfiguration',
-      admissionRef('validatingwebhookconfigurations', `hook-${2 * round}`),
-      `/webhooks/${round}/timeoutSeconds`,
-      5,
-    ),
-  )
-  await measure(session, `${id}.policy`, '1000', 0, round =>
-    planAdd(
-      'ValidatingAdmissionPolicy',
-      admissionRef('validatingadmissionpolicies', `policy-${round}`),
-      '/spec/validations/-',
-      { expression: "object.metadata.name != 'banned'" },
-    ),
-  )
+  // The first webhook of each configuration matches Pods.
+  for (const [name, field, value] of [
+    ['timeout', 'timeoutSeconds', 5],
+    ['pods', 'failurePolicy', 'Ignore'],
+  ] as const)
+    await measure(session, `${id}.webhook.${name}`, '1000', 0, round =>
+      planAdd(
+        'ValidatingWebhookConfiguration',
+        admissionRef('validatingwebhookconfigurations', `hook-${2 * round}`),
+        `/webhooks/0/${field}`,
+        value,
+      ),
+    )
+  // Every fifth policy matches the same resource.
+  for (const [offset, resource] of ['pods', 'services'].entries())
+    await measure(session, `${id}.policy.${resource}`, '1000', 0, round =>
+      planAdd(
+        'ValidatingAdmissionPolicy',
+        admissionRef('validatingadmissionpolicies', `policy-${5 * round + offset}`),
+        '/spec/validations/-',
+        { expression: "object.metadata.name != 'banned'" },
+      ),
+    )
 
   await app.monitorEventLoop()
   const start = performance.now()

@@ -283,6 +283,14 @@ it('reports a changed failurePolicy', async () => {
   ])
 })
 
+it('names only a changed timeout, and evaluates no objects for it', async () => {
+  const { effects, total } = await getApplyImpact(webhook({ timeoutSeconds: 3 }))
+  expect(effects.find(({ id }) => id === 'reconfigured')?.causes).toMatchObject([
+    { message: 'Changing timeoutSeconds can affect every matching request.' },
+  ])
+  expect(total).toBe(0)
+})
+
 it('reports a gap when it cannot read the policies', async () => {
   const user = await startWriteHarness(cluster.userKubeconfig('team'))
   try {

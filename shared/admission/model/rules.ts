@@ -53,6 +53,11 @@ export function ruleMatches(rule: Rule, request: RuleAttributes): boolean {
   )
 }
 
+/** False only if no request for the resource can match, in any group or version. */
+export function mayMatchResource(rules: readonly Rule[], resource: string, subresource: string): boolean {
+  return rules.some(rule => rule.resources.some(pattern => resourceMatches(pattern, resource, subresource)))
+}
+
 export function exactOrWildcard(list: readonly string[], value: string): boolean {
   return list.includes('*') || list.includes(value)
 }

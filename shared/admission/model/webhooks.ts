@@ -183,3 +183,10 @@ export function sortByCallOrder(webhooks: readonly Webhook[]): readonly Webhook[
       a.index - b.index,
   )
 }
+
+/** A webhook's fields without its timeout and CA bundle, which decide only whether a call succeeds. */
+export function withoutConnectionSettings(webhook: unknown): Fields {
+  const { timeoutSeconds: _timeout, clientConfig, ...fields } = fieldsOf(webhook)
+  const { caBundle: _bundle, ...address } = fieldsOf(clientConfig)
+  return { ...fields, clientConfig: address }
+}

@@ -79,6 +79,7 @@ export function matchPolicies(flavor: PolicyFlavor, run: TraceRun): readonly Pol
   const bindings = run.policyCache.bindings(itemsOf(bindingList))
   return run.policyCache
     .policies(itemsOf(listObjects(kind)), run.cluster.minor)
+    .filter(({ policy }) => !run.omitsRules(policy.match.rules))
     .flatMap(policy => matchOnePolicy(policy, bindings.get(policy.policy.name) ?? [], incompleteReason, run))
 }
 

@@ -1,6 +1,7 @@
 import type { EngineOptions, EngineState } from '#shared/admission/engines/model.ts'
 import type { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
+import { mayMatchResource, type Rule } from '#shared/admission/model/rules.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type {
   Branch,
@@ -55,7 +56,7 @@ export interface TraceRunOptions {
     object: JsonObject | null,
     reason: string | null,
   ) => WebhookResponse
-  /** Leaves out the steps of validating policies that pass, which is several times faster. */
+  /** Leaves out validating policies that pass, and rules for other resources. This is several times faster. */
   readonly omitsPasses?: boolean
   /** Replaces the schemas that built-in kinds are validated with. Mutations still use the cluster's. */
   readonly validationSchema?: ClusterState['schema']
@@ -153,6 +154,12 @@ export class TraceRun {
     if (this.#denial !== null) return
     if (step.outcome === 'unknown' || (step.outcome === 'called' && step.certainty === 'unknown'))
       this.#isUncertain = true
+  }
+
+  /** Whether the trace leaves out the webhook or policy with these rules. */
+  omitsRules(rules: readonly Rule[]): boolean {
+    const { resource, subresource } = this.#request
+    return this.omitsPasses && rules.length > 0 && !mayMatchResource(rules, resource.resource, subresource)
   }
 
   hasStep(predicate: (step: TraceStep) => boolean): boolean {

@@ -27,6 +27,7 @@ export function listWebhooks(phase: WebhookPhase, run: TraceRun): readonly Compi
     .map(object => run.policyCache.webhooks(object, run.cluster.minor))
     .sort((a, b) => compareUtf8(configNameOf(a), configNameOf(b)))
     .flat()
+    .filter(({ webhook }) => !run.omitsRules(webhook.rules))
 }
 
 const configNameOf = ([first]: readonly CompiledWebhook[]): string => first?.webhook.configuration ?? ''

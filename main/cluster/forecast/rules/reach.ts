@@ -4,12 +4,14 @@ import { type GraphResource, internKind, type Link } from '#main/cluster/model/i
 import { bindingParamReferences, isBuiltInGroup, kindInfo } from '#shared/kinds/index.ts'
 import { isEqual, type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
+import { admissionGroup } from '#shared/policy/audit/clusterState.ts'
+import { findAffectedKinds } from './admissionReach.ts'
 import { type ClusterSide, changedObject, hasFieldChanged } from './clusterSide.ts'
 import { dataOf } from './references.ts'
 import { findPodsOnNode } from './removals.ts'
 import { findController, hasOwnTemplate, isActivePod, isControllerKind, listWorkloads } from './workloads.ts'
 
-const admissionGroupPattern = /^admissionregistration\.k8s\.io$|(^|\.)(kyverno\.io|gatekeeper\.sh)$/
+const engineGroupPattern = /(^|\.)(kyverno\.io|gatekeeper\.sh)$/
 const clusterWideKinds = new Set([
   'scheduling.k8s.io/PriorityClass',
   'node.k8s.io/RuntimeClass',
@@ -26,8 +28,8 @@ export function findReachedWorkloads(cluster: ClusterSide, change: ObjectChange)
   const link = cluster.linkTo(object)
   const { kind, namespace, name } = link
   if (isControllerKind(kind)) return [cluster.model.graph.get(link.id) ?? []].flat().filter(hasOwnTemplate)
-  if (admissionGroupPattern.test(kind.group) || clusterWideKinds.has(kind.key))
-    return listWorkloads(cluster, '')
+  if (kind.group === admissionGroup) return findAdmittedWorkloads(cluster, change)
+  if (engineGroupPattern.test(kind.group) || clusterWideKinds.has(kind.key)) return listWorkloads(cluster, '')
   switch (kind.key) {
     case '/Namespace':
       return listWorkloads(cluster, name)
@@ -61,6 +63,13 @@ export function findReachedWorkloads(cluster: ClusterSide, change: ObjectChange)
   return workloads.filter(workload => users.has(workload))
 }
 
+function findAdmittedWorkloads(cluster: ClusterSide, change: ObjectChange): readonly GraphResource[] {
+  const kinds = findAffectedKinds(cluster, change)
+  // Listing workloads also loads every Pod.
+  if (!kinds.some(kind => cluster.resources(kind, '').length > 0)) return []
+  return listWorkloads(cluster, '').filter(({ kind }) => kinds.includes(kind))
+}
+
 function findNodeWorkloads(cluster: ClusterSide, name: string): readonly GraphResource[] {
   const pods = [...findPodsOnNode(cluster, name), ...findPodsOnNode(cluster, '')]
   const others = nodeDependentKinds.flatMap(kind => cluster.resources(kind, ''))
@@ -70,10 +79,9 @@ function findNodeWorkloads(cluster: ClusterSide, name: string): readonly GraphRe
 
 /** The namespaces in which the object may be a policy's parameter. An empty name means all. */
 function findParameterScopes(cluster: ClusterSide, { kind, namespace, name }: Link): readonly string[] {
-  const group = 'admissionregistration.k8s.io'
   return ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy'].flatMap(policyKind => {
-    const policies = cluster.objects({ group, kind: policyKind }, '')
-    return [...cluster.objects({ group, kind: `${policyKind}Binding` }, '').values()]
+    const policies = cluster.objects({ group: admissionGroup, kind: policyKind }, '')
+    return [...cluster.objects({ group: admissionGroup, kind: `${policyKind}Binding` }, '').values()]
       .flatMap(binding => {
         const policy = policies.get(textAt(binding, 'spec', 'policyName'))
         return policy === undefined ? [] : bindingParamReferences(binding, policy)

@@ -145,9 +145,11 @@ function withRevisionOf(pod: KubeObject, sibling: GraphResource | undefined): Ku
 
 /** The Pods that could not start until now. */
 function* planRepair(current: Capacity, planned: ClusterSide, id: string): Steps<Rollout | null> {
+  const resource = current.cluster.model.graph.get(id)
+  if (resource === undefined || !isUnhealthy(resource)) return null
   const old = readWorkload(current.cluster, id)
   const workload = readWorkload(planned, id)
-  if (!old || !workload || !isUnhealthy(old.resource) || old.object.kind === 'CronJob') return null
+  if (!old || !workload || old.object.kind === 'CronJob') return null
   if (
     (yield* findReplacementBlocker(current, old)) === null ||
     (yield* findReplacementBlocker(new Capacity(planned), workload)) !== null

@@ -21,7 +21,10 @@ export interface Workload {
   readonly pods: readonly GraphResource[]
 }
 
-const controllerKinds = [...workloadKinds, { group: '', kind: 'ReplicationController' }]
+export const controllerKinds: readonly Kind[] = [
+  ...workloadKinds,
+  { group: '', kind: 'ReplicationController' },
+]
   .map(internKind)
   .filter(kind => kind !== podKind)
 const outlines = new WeakMap<GraphResource, KubeObject>()

@@ -28,7 +28,7 @@ const maxSeparateNamespaces = 5
 const loadingDebounceMs = 2
 const debounceMs = 200
 /** The caller computes everything again on each notification. */
-const progressIntervalMs = 2000
+const progressIntervalMs = 10_000
 
 const namespaceOf = ({ question }: Entry): string => question.workload.metadata.namespace ?? ''
 
@@ -49,6 +49,8 @@ export class AnswerCache {
   #isLoaderStale = false
   #isDiscoveryStale = false
   #isClusterWide = false
+  /** If one Pod needed a sample, the next probably does too. Reading it first saves a trace. */
+  #expectsSamples = false
   #isClosed = false
   #unexpectedError: unknown = null
 
@@ -193,6 +195,8 @@ export class AnswerCache {
   }
 
   async #readSamples(batch: readonly Entry[]): Promise<void> {
+    for (const entry of batch)
+      entry.usesSample ||= this.#expectsSamples && entry.question.type === 'pod' && entry.answer === undefined
     const queue = batch.filter(needsSample).values()
     const readQueued = async (): Promise<void> => {
       for (const entry of queue)
@@ -203,6 +207,7 @@ export class AnswerCache {
 
   #store(entry: Entry, { answer, usesSample }: WorkerAnswer): void {
     entry.usesSample = usesSample
+    if (entry.question.type === 'pod') this.#expectsSamples = usesSample
     if (needsSample(entry)) return
     entry.isFinal = true
     if (isDeepStrictEqual(entry.answer, answer)) return

@@ -1,8 +1,16 @@
-import { isDeepStrictEqual } from 'node:util'
 import { createCause } from '#main/features/writes/effects.ts'
 import { type Finding, groupFindings } from '#shared/admission/findings/types.ts'
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
-import { at, type KubeObject, listAt, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
+import {
+  at,
+  isEqual,
+  type KubeObject,
+  listAt,
+  listOf,
+  pluralOf,
+  stringsOf,
+  textAt,
+} from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { DeniedUpdates } from '#shared/policy/audit/deniedUpdates.ts'
 import type { ImpactGroup, ImpactType } from '#shared/policy/audit/impact.ts'
@@ -172,7 +180,7 @@ function findCallSettingChanges({ before, after }: ObjectChange): readonly Impac
     const name = textAt(webhook, 'name')
     const oldWebhook = listOf(before?.webhooks).find(item => textAt(item, 'name') === name)
     const fields = callSettingFields.filter(
-      field => oldWebhook !== undefined && !isDeepStrictEqual(at(oldWebhook, field), at(webhook, field)),
+      field => oldWebhook !== undefined && !isEqual(at(oldWebhook, field), at(webhook, field)),
     )
     const message = `Changing ${fields.join(', ')} can affect every matching request.`
     return fields.length === 0 ? [] : createCause(`Webhook ${name}`, message)

@@ -1,11 +1,12 @@
-import { isDeepStrictEqual } from 'node:util'
 import type { Sources } from '#main/cluster/live/index.ts'
 import { getEngineResources } from '#shared/admission/engines/engine.ts'
 import { mayReadConfigMap } from '#shared/admission/engines/kyverno/context.ts'
+import { withoutConnectionSettings } from '#shared/admission/model/webhooks.ts'
 import { selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
   getListError,
+  isEqual,
   itemsOf,
   type KubeObject,
   listAt,
@@ -48,7 +49,7 @@ const hasKind =
 const differsAt =
   (...path: readonly string[]) =>
   ({ before, after }: ObjectChange): boolean =>
-    !isDeepStrictEqual(at(before, ...path), at(after, ...path))
+    !isEqual(at(before, ...path), at(after, ...path))
 
 const isNamespaceLabelChange = (change: ObjectChange): boolean =>
   change.before?.kind === 'Namespace' &&
@@ -142,7 +143,10 @@ export function computeImpactScope(changes: readonly ObjectChange[], sources: So
   return {
     changes: [...new Set([...directChanges, ...namespaceChanges])],
     policies: namespaceChanges.length > 0 ? null : policyNames,
-    webhooks: namesOf([...selectingWebhooks, ...changed.webhooks.flatMap(beforeAndAfter)]),
+    webhooks: namesOf([
+      ...selectingWebhooks,
+      ...changed.webhooks.filter(mayMatchDifferently).flatMap(beforeAndAfter),
+    ]),
     namespaces: directChanges.length > 0 ? [] : namesOf(namespaceChanges.flatMap(beforeAndAfter)),
     gaps: [
       ...(listError !== undefined && changes.some(isLikelyParameter)
@@ -157,6 +161,13 @@ export function computeImpactScope(changes: readonly ObjectChange[], sources: So
         : []),
     ],
   }
+}
+
+function mayMatchDifferently({ before, after }: ObjectChange): boolean {
+  return !isEqual(
+    listAt(before, 'webhooks').map(withoutConnectionSettings),
+    listAt(after, 'webhooks').map(withoutConnectionSettings),
+  )
 }
 
 function selectsByChangedLabel({ webhooks }: KubeObject, changes: readonly ObjectChange[]): boolean {
