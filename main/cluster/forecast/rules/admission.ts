@@ -12,10 +12,11 @@ export interface AdmissionQuestion {
   /**
    * `pod`: the controllers create the next Pod, and the ReplicaSet or Job that owns it.
    * `deploy`: the workload's deployer rolls it out again with the same spec.
+   * `claim`: a controller creates a PersistentVolumeClaim from a template.
    */
-  readonly type: 'pod' | 'deploy'
+  readonly type: 'pod' | 'deploy' | 'claim'
   readonly side: Side
-  /** A built-in workload as it is on that side. */
+  /** A built-in workload as it is on that side, or the new claim. */
   readonly workload: KubeObject
   /** The name of its newest running Pod, which shows what mutating webhooks add. */
   readonly samplePod: string | null
@@ -37,7 +38,7 @@ export interface AdmissionAnswer {
   readonly deniedBy: LinkedObject | null
   /** Why the result is unknown, such as a policy that cannot be read. A webhook's own logic is not a gap. */
   readonly gaps: readonly string[]
-  /** The Pod after defaults and mutation, as far as they are known. Null for `deploy`. */
+  /** The Pod after defaults and mutation, as far as they are known. Null for other questions. */
   readonly pod: KubeObject | null
   readonly webhooks: readonly RequiredWebhook[]
   /** The mutating webhooks that match the Pod, and whose changes no sample Pod shows. */

@@ -30,8 +30,8 @@ export function findAffectedKinds(cluster: ClusterSide, change: ObjectChange): r
 }
 
 function mayMatch(rules: unknown, { kind }: Kind): boolean {
-  return [`${kind.toLowerCase()}s`, ...(podOwners[kind] ?? []), 'pods'].some(resource =>
-    mayMatchResource(readRules(rules), resource, ''),
+  return [`${kind.toLowerCase()}s`, ...(podOwners[kind] ?? []), 'pods', 'persistentvolumeclaims'].some(
+    resource => mayMatchResource(readRules(rules), resource, ''),
   )
 }
 

@@ -1,7 +1,7 @@
 import { listProblems } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, linkByName, namespaceKind } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import type { Steps } from '#shared/async/index.ts'
+import { mapSteps, type Steps } from '#shared/async/index.ts'
 import type { Forecast } from '#shared/ipc/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { findUnsatisfiableBudgets } from './budgets.ts'
@@ -26,6 +26,7 @@ import { findBrokenRestarts } from './restarts.ts'
 import { findWorkloadRisks } from './risks.ts'
 import { type Settlement, settle } from './settle.ts'
 import { findFrozenServices } from './traffic.ts'
+import { isWidened } from './widenedWebhooks.ts'
 import { isControllerKind, readWorkload } from './workloads.ts'
 
 /** Compares the problems that the cluster would have after the changes with those that it has now. */
@@ -58,8 +59,9 @@ export function* forecastChange(
     ...withoutExisting(compareBudgets(settlement), now),
     ...(finalizers.later ?? []),
   ]
+  const knownFailures = oldFailures.filter(failure => !isWidened(failure, settlement))
   // A policy that stops applying breaks nothing. The admission check lists it under Weakens.
-  const newFailures = findNewFailures(oldFailures, failures).filter(
+  const newFailures = findNewFailures(knownFailures, failures).filter(
     ({ effect, code }) => effect !== 'bypassed' || code === 'webhook',
   )
   const breaks = [
@@ -80,7 +82,7 @@ export function* forecastChange(
     findNewFailures([...oldFailures, ...failures], yield* settlement.during.findFailures()),
   )
   return {
-    breaks: breaks.map(problem => withOrigin(withDeadlock(problem, settlement), settlement)),
+    breaks: yield* mapSteps(breaks, problem => withOrigin(withDeadlock(problem, settlement), settlement)),
     resolves: problems.filter(({ code }) => !observedCodes.has(code)),
     notes: context.notes,
     notPredicted: listNotPredicted(settlement),

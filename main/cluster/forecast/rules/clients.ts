@@ -2,6 +2,7 @@
 
 import { createExplanation, explainMissing, toUnlinkedObject } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, internKind, type Link } from '#main/cluster/model/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { getServicePorts, longRunningWorkloads, podSpecOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
@@ -92,12 +93,7 @@ function findClients(cluster: ClusterSide, link: Link, port?: number): readonly 
 /** Looks for addresses such as `cart:7070`, `http://cart/` and `cart.shop.svc`. A bare name could be anything. */
 function namesHost(workload: KubeObject, { namespace, name }: Link, onlyPort?: number): boolean {
   if (onlyPort === undefined && at(workload, 'spec', 'serviceName') === name) return true
-  const texts = listAt(podSpecOf(workload), 'containers').flatMap(container => [
-    ...listAt(container, 'args'),
-    ...listAt(container, 'env').map(item => textAt(item, 'value')),
-  ])
-  return texts
-    .flatMap(text => [...String(text).matchAll(addressPattern)])
+  return getOrCreate(addresses, workload, () => findAddresses(workload))
     .filter(([, , , port]) => onlyPort === undefined || port === `:${onlyPort}`)
     .some(([, prefix, host = '', port]) =>
       host === name
@@ -106,4 +102,15 @@ function namesHost(workload: KubeObject, { namespace, name }: Link, onlyPort?: n
     )
 }
 
+function findAddresses(workload: KubeObject): readonly RegExpExecArray[] {
+  const texts = listAt(podSpecOf(workload), 'containers').flatMap(container => [
+    ...listAt(container, 'args'),
+    ...listAt(container, 'env').map(item => textAt(item, 'value')),
+  ])
+  return texts
+    .flatMap(text => [...String(text).matchAll(addressPattern)])
+    .filter(([, prefix, host = '', port]) => prefix === '//' || port !== undefined || host.includes('.'))
+}
+
+const addresses = new WeakMap<KubeObject, readonly RegExpExecArray[]>()
 const addressPattern = /(^|\/\/|[\s=,@])([a-z\d.-]+)(:\d{2,5}(?![.\w]))?/g

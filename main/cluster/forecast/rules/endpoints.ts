@@ -163,6 +163,12 @@ function missesDeclaredPort(old: PortEndpoints, current: PortEndpoints): boolean
     pod && resolveTarget(port, pod)
   // A headless Service without ports only publishes addresses.
   if (at(current.port, 'port') === undefined) return false
+  if (
+    targetOf(old) === targetOf(current) &&
+    old.pods.length === current.pods.length &&
+    old.pods.every((pod, index) => pod === current.pods[index])
+  )
+    return false
   const oldDeclared = listDeclared(old)
   const declared = listDeclared(current)
   if (!oldDeclared.includes(targetOf(old)) || declared.length === 0 || declared.includes(targetOf(current)))

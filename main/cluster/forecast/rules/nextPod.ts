@@ -96,6 +96,19 @@ export function findDeployBlocker(cluster: ClusterSide, workload: Workload): Exp
     : explainDeniedBy(deniedBy, 'the update', denial)
 }
 
+/** Why admission would deny a claim that is created for the workload's next Pod. */
+export function findClaimDenial(
+  cluster: ClusterSide,
+  workload: Workload,
+  claim: KubeObject,
+): Explanation | null {
+  const { denial = null, deniedBy = null } = ask(cluster, 'claim', { ...workload, object: claim }) ?? {}
+  if (denial === null) return null
+  return deniedBy === null
+    ? explainPodDenial(cluster, workload, denial)
+    : explainDeniedBy(deniedBy, 'new PVCs', denial)
+}
+
 /** Why the ReplicaSet or Job for a new revision would not work. */
 export function findRevisionBlocker(
   capacity: Capacity,

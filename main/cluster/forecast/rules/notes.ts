@@ -102,7 +102,8 @@ function findLostClients({ before, after }: Settlement, change: ObjectChange): r
   if (service?.kind.key !== '/Service' || !findSelected(after, service).some(isServingPod)) return []
   const listPorts = (object: KubeObject | null): readonly string[] =>
     listAt(object, 'spec', 'ports').map(port => `${at(port, 'port')}/${textAt(port, 'protocol') || 'TCP'}`)
-  const removed = listPorts(change.before).filter(port => !listPorts(change.after).includes(port))
+  const kept = new Set(listPorts(change.after))
+  const removed = listPorts(change.before).filter(port => !kept.has(port))
   if (removed.length === 0) return []
   return [
     {

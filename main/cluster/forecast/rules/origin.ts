@@ -84,7 +84,8 @@ function describeChange(
       (sum, isMet) => 2 * sum + Number(isMet),
       0,
     )
-  const [field] = listFieldChanges(before ?? undefined, after, []).sort((a, b) => rank(b) - rank(a))
+  const byRank = Map.groupBy(listFieldChanges(before ?? undefined, after, []), rank)
+  const field = byRank.get(Math.max(...byRank.keys()))?.[0]
   if (before === null) return { path: field && isRelevant(field) ? field.path : [], summary: 'Created' }
   if (field === undefined) return { path: [], summary: 'Changed' }
   const name = formatPath(field.path.slice(typeof field.path.at(-2) === 'number' ? -3 : -2))
@@ -98,7 +99,7 @@ function listFieldChanges(before: unknown, after: unknown, path: BreakOrigin['pa
   if (Array.isArray(after)) {
     const oldItems = listOf(before)
     const changes = after.flatMap((item, index) =>
-      oldItems.some(old => isEqual(old, item))
+      isEqual(oldItems[index], item) || oldItems.some(old => isEqual(old, item))
         ? []
         : listFieldChanges(oldItems[index], item, [...path, index]),
     )

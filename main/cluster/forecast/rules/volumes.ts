@@ -13,12 +13,13 @@ import {
   listAt,
   matchesLabels,
   quantityToNumber,
+  stringMapAt,
   textAt,
 } from '#shared/kube/index.ts'
 import { findNode, selectNodeByName } from '#shared/scheduling/index.ts'
 import type { Capacity } from './capacity.ts'
 import { isExpected } from './expected.ts'
-import { explainPodDenial } from './nextPod.ts'
+import { explainPodDenial, findClaimDenial } from './nextPod.ts'
 import { findQuotaDenial } from './quotas.ts'
 import { isActivePod, isServingPod, type Workload } from './workloads.ts'
 
@@ -116,15 +117,24 @@ export class ClaimChecker {
     const { namespace, name } = link
     if (this.#created.has(name) || !cluster.isMissing(link)) return null
     if (template === undefined) return isExpected(cluster, link) ? null : explainMissing(null, link)
+    const { object } = this.#workload
+    // Source: getPersistentVolumeClaims in kubernetes, pkg/controller/statefulset.
+    const isOfStatefulSet = listAt(object, 'spec', 'volumeClaimTemplates').includes(template)
+    const labels = {
+      ...stringMapAt(template, 'metadata', 'labels'),
+      ...(isOfStatefulSet && stringMapAt(object, 'spec', 'selector', 'matchLabels')),
+    }
+    const annotations = stringMapAt(template, 'metadata', 'annotations') ?? {}
     const claim = {
       apiVersion: 'v1',
       kind: pvcKind.kind,
-      metadata: { namespace, name },
+      metadata: { namespace, name, labels, annotations },
       spec: at(template, 'spec'),
     }
     const denial = findQuotaDenial(this.#capacity, claim, [...this.#created.values()])
     const blocker =
-      denial === null ? this.#checkBinding(link, claim) : explainPodDenial(cluster, this.#workload, denial)
+      findClaimDenial(cluster, this.#workload, claim) ??
+      (denial === null ? this.#checkBinding(link, claim) : explainPodDenial(cluster, this.#workload, denial))
     if (blocker === null) this.#created.set(name, claim)
     return blocker
   }

@@ -18,10 +18,10 @@ import type { Overlay } from '#shared/overlay/index.ts'
 import { getScopeChangeTime } from '#shared/policy/audit/webhookScope.ts'
 import { objectKey } from '../trace/keys.ts'
 import { type AssumedTrace, findSameWebhook, traceAssumed } from './assumedTrace.ts'
-import type { ClusterSides } from './clusterSides.ts'
+import { type ClusterSides, describeUnappliedMutations } from './clusterSides.ts'
 import { applyInjection } from './injection.ts'
 import type { WorkerAnswer, WorkerQuestion } from './messages.ts'
-import { createDeployRequest, createOwnerRequest } from './requests.ts'
+import { createDeployRequest, createOwnerRequest, createRequest } from './requests.ts'
 import { getStepObject, getVerdict, type Verdict } from './verdict.ts'
 import { createUnknownAnswer, isRolledOut } from './workloads.ts'
 
@@ -48,14 +48,16 @@ export function answerQuestion(question: WorkerQuestion, job: JobContext): Worke
     ({ before }) => before?.kind === workload.kind && objectKey(before) === objectKey(workload),
   )
   const context = { ...job, ...question, cluster: job.sides[side], stored: change?.before ?? workload }
-  return type === 'pod' ? answerPod(context) : { answer: answerDeploy(context), usesSample: false }
+  return type === 'pod' ? answerPod(context) : { answer: answerWrite(context), usesSample: false }
 }
 
-function answerDeploy(context: Context): AdmissionAnswer {
-  const { workload, cluster } = context
+function answerWrite(context: Context): AdmissionAnswer {
+  const { type, workload, cluster } = context
   const writtenAt = getFieldManagers(workload)[0]?.writtenAt ?? getCreationTime(workload)
-  const deploy = traceWorkload(createDeployRequest(workload, cluster.now), writtenAt, context)
-  return { ...combineVerdicts([deploy], context), pod: null, unknownMutators: [], replicaSetMutator: null }
+  const request =
+    type === 'claim' ? createRequest(workload, 'CREATE') : createDeployRequest(workload, cluster.now)
+  const trace = traceWorkload(request, writtenAt, context)
+  return { ...combineVerdicts([trace], context), pod: null, unknownMutators: [], replicaSetMutator: null }
 }
 
 function answerPod(context: Context): WorkerAnswer {
@@ -67,8 +69,10 @@ function answerPod(context: Context): WorkerAnswer {
     return { answer: createUnknownAnswer(workload, 'It has no Pod template.'), usesSample: false }
   const pod = traceNextPod(request, context)
   const traces = owner === null ? [pod] : [owner, pod]
+  const verdict = combineVerdicts(traces, context)
   const answer: AdmissionAnswer = {
-    ...combineVerdicts(traces, context),
+    ...verdict,
+    gaps: [...verdict.gaps, ...describeUnappliedMutations(context.plan)],
     pod: toNamedPod(pod.object),
     unknownMutators: [
       ...pod.unseen,
@@ -81,7 +85,9 @@ function answerPod(context: Context): WorkerAnswer {
 
 function combineVerdicts(traces: readonly CheckedTrace[], { cluster, workload, type }: Context): Verdict {
   const verdicts = traces.map(trace => {
-    const subject = `the next ${type === 'deploy' ? 'update' : trace.request.kind.kind} of ${workload.kind} ${objectKey(workload)}`
+    const label = `${workload.kind} ${objectKey(workload)}`
+    const next = type === 'deploy' ? 'update' : trace.request.kind.kind
+    const subject = type === 'claim' ? label : `the next ${next} of ${label}`
     return getVerdict({ ...trace, cluster, subject })
   })
   const { denial = null, deniedBy = null } = verdicts.find(verdict => verdict.denial !== null) ?? {}
@@ -162,7 +168,9 @@ function getCreationTime(object: KubeObject | null): number {
 function getInjectorSettings(workload: KubeObject): object {
   const { labels, annotations } = fieldsOf(at(getWorkloadTemplate(workload), 'metadata'))
   const entries = Object.entries({ ...fieldsOf(labels), ...fieldsOf(annotations) })
-  return Object.fromEntries(entries.filter(([key]) => /inject|sidecar|proxy/i.test(key)))
+  return Object.fromEntries(
+    entries.filter(([key]) => /inject|sidecar|\bproxy/i.test(key) && !key.startsWith('checksum/')),
+  )
 }
 
 /** A Pod that is denied early has no name yet. */

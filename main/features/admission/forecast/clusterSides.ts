@@ -4,7 +4,16 @@ import { createStubWebhooks } from '#shared/admission/engines/stubWebhooks.ts'
 import { createDefaultServiceAccount } from '#shared/admission/trace/controlPlaneDefaults.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { itemsOf, type ObjectListState, type ObjectQuery, resourceKey } from '#shared/kube/index.ts'
+import {
+  at,
+  isEqual,
+  itemsOf,
+  type KubeObject,
+  listAt,
+  type ObjectListState,
+  type ObjectQuery,
+  resourceKey,
+} from '#shared/kube/index.ts'
 import { addCrdResources, getCrdResources, type Overlay } from '#shared/overlay/index.ts'
 import { overlayCluster } from '#shared/policy/audit/clusterState.ts'
 import { isEngineObject, withEngineKinds } from '#shared/policy/audit/engines.ts'
@@ -53,6 +62,19 @@ function withPlan(cluster: ClusterState, plan: Overlay): ClusterState {
     object => isEngineObject(object) && object.apiVersion.includes('kyverno'),
   )
   return changesKyverno ? withKyvernoRules(planned) : planned
+}
+
+/** A planned MutatingPolicy has no webhook yet, and the `mutate` rules of a ClusterPolicy are not evaluated. */
+export function describeUnappliedMutations({ changes }: Overlay): readonly string[] {
+  const listRules = (policy: KubeObject | null): readonly unknown[] =>
+    policy?.kind.endsWith('MutatingPolicy')
+      ? [at(policy, 'spec', 'matchConstraints')]
+      : listAt(policy, 'spec', 'rules').filter(rule => at(rule, 'mutate'))
+  return changes.flatMap(({ before, after }) =>
+    after?.apiVersion.includes('kyverno.io/') && !isEqual(listRules(before), listRules(after))
+      ? `New Pods were checked without the planned mutations of ${after.kind} ${after.metadata.name}.`
+      : [],
+  )
 }
 
 /** Kyverno adds the rules of a policy to its webhooks only after the policy is stored. */

@@ -17,6 +17,7 @@ import {
 import { createObject } from '#test/support/admission/engines.ts'
 import { createDeployment } from '#test/support/admission/workloads.ts'
 import { createModel } from '#test/support/clusterModel.ts'
+import { withField } from '#test/support/forecast/edits.ts'
 import { createBundleDecoder } from '../bundle.ts'
 import { FailureFinder } from './failureFinder.ts'
 
@@ -143,6 +144,29 @@ it('keeps an observed failure until the call settings change', () => {
     { effect: 'bypassed' },
   ])
   expect(setUp([hook()], [hook(otherCa)], [], failing).after()).toEqual([])
+})
+
+it.each([
+  ['certificate signed by unknown authority', 30, 1],
+  ['context deadline exceeded', 5, 1],
+  ['context deadline exceeded', 30, 0],
+])('after “%s”, a timeout of %i s leaves %i failures', (reason, timeoutSeconds, count) => {
+  const failing = new Map([['validating/check/check', reason]])
+  expect(setUp([hook()], [hook({}, { timeoutSeconds })], [], failing).after()).toHaveLength(count)
+})
+
+const writtenBy = (manager: string): KubeObject =>
+  withField(hook(), ['metadata', 'managedFields'], [{ manager, fieldsV1: { 'f:caBundle': {} } }])
+const neighbor = createDeployment({ namespace: 'acme' })
+const restarted = withField(neighbor, ['spec', 'template', 'metadata', 'annotations'], { restarted: 'now' })
+
+it.each([
+  ['a new password', [hook()], [hook(otherCa), { ...secret, data: { password: 'eA==' } }]],
+  ['a new webhook name', [hook()], [hook(otherCa, { name: 'renamed' })]],
+  ['a former injector', [withInjector(writtenBy('cainjector'))], [hook({ caBundle: '' })]],
+  ['a restart', [writtenBy('kubectl'), neighbor], [hook({ caBundle: 'eA==' }), restarted]],
+])('%s does not hide a wrong CA', (_, stored, applied) => {
+  expect(setUp(stored, applied).after()).toMatchObject([{ code: 'webhook', effect: 'blocked' }])
 })
 
 const parameter = createObject('acme.test/v1', 'Limit', 'max')

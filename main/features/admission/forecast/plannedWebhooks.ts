@@ -17,7 +17,7 @@ import type { FailingWebhooks } from '../findings/failingWebhooks.ts'
 import { readWebhookInputs } from '../webhooks.ts'
 import { createEmptySources, type FailureOptions, filterList, toFailures } from './failureChecks.ts'
 import type { SourcePair } from './readCache.ts'
-import { checkTrust, isBundleInjected, type TlsTarget, type TrustContext } from './trust.ts'
+import { checkTrust, findStored, isBundleInjected, type TlsTarget, type TrustContext } from './trust.ts'
 
 type Target = Webhook & TlsTarget
 
@@ -95,15 +95,17 @@ function findCallErrors(target: Target, context: Context): readonly EntryFinding
 
 function compareWithCurrent(target: Target, context: Context): EntryFinding | null {
   const { before, after } = context
-  const stored = context.current.get(target.id)
-  const failure = context.failing.get(target.id)
+  const stored = findStored(target, context.current)
   if (stored === undefined) return null
+  const failure = context.failing.get(stored.id)
   if (failure === undefined) {
     const error = checkTrust(target, context)
     // The settings of a webhook that cannot be reached say nothing about its certificate.
     return error && resolveCallPath(stored, before).service?.state !== 'missing' ? error : null
   }
   if (!isEqual(getCallSettings(stored, before), getCallSettings(target, after))) return null
+  const getsMoreTime = target.timeoutSeconds.value > stored.timeoutSeconds.value
+  if (getsMoreTime && /timeout|timed? out|deadline/i.test(failure)) return null
   const detail = `Calls to webhook ${target.name} fail: ${failure}.`
   return {
     id: 'webhook-failing',
@@ -118,5 +120,5 @@ function compareWithCurrent(target: Target, context: Context): EntryFinding | nu
 /** Leaves out the endpoints, because other Pods are no evidence of a repair. */
 function getCallSettings(webhook: Webhook, inputs: WebhookInputs): unknown {
   const { address, service } = resolveCallPath(webhook, inputs)
-  return [address, webhook.caBundle, webhook.timeoutSeconds.value, service?.servicePort, service?.podLabels]
+  return [address, webhook.caBundle, service?.servicePort, service?.podLabels]
 }

@@ -9,7 +9,7 @@ import { getLikelyRequester } from '#shared/policy/audit/requester.ts'
 const restartableKinds: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet']
 const hashLabel: Fields = { 'pod-template-hash': 'xxxxxxxxxx' }
 
-function createRequest(object: KubeObject, operation: 'CREATE' | 'UPDATE'): TraceRequest {
+export function createRequest(object: KubeObject, operation: 'CREATE' | 'UPDATE'): TraceRequest {
   const { apiVersion, kind } = object
   const info = { ...parseApiVersion(apiVersion), kind, resource: `${kind.toLowerCase()}s`, namespaced: true }
   return createAuditRequest(object, info, operation, getLikelyRequester(object))

@@ -3,7 +3,7 @@
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { findCaInjector, getWebhookUrl, serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
-import { at, isEqual, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { at, fieldsOf, isEqual, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { readPem } from '../bundle.ts'
 
@@ -26,12 +26,33 @@ export interface TrustContext {
 const oneTimeManagerPattern =
   /^(kubectl|gatehouse|helm|kustomize|argocd|terraform|before-first-apply)|certgen/i
 
+const certificateKeyPattern = /crt|cer|pem|tls|p12|pfx|jks|keystore/i
+
 /** Whether the plan's `caBundle` is only a placeholder, which a controller or an installation Job replaces. */
 export function isBundleInjected(target: TlsTarget, context: TrustContext): boolean {
-  const before = context.current.get(target.id)
+  const before = findStored(target, context.current)
   if (before?.caBundle === target.caBundle) return false
-  if (findCaInjector(target.object) !== '' || (before && hasBundleController(before.object))) return true
-  return getChangesNear(target, context).some(startsPods)
+  if (findCaInjector(target.object) !== '') return true
+  // An injector stops when its annotation is removed.
+  if (before && findCaInjector(before.object) === '' && hasBundleController(before.object)) return true
+  // If no existing workload has written the bundle so far, a restart will not make it do so.
+  const knowsWriters = listAt(before?.object, 'metadata', 'managedFields').length > 0
+  return getChangesNear(target, context).some(
+    change => startsPods(change) && (change.before === null || !knowsWriters),
+  )
+}
+
+/** The target before the plan. A renamed webhook is recognized by its address. */
+export function findStored<Target extends TlsTarget>(
+  target: TlsTarget,
+  current: ReadonlyMap<string, Target>,
+): Target | undefined {
+  const { kind, metadata } = target.object
+  const isRenamed = (other: Target): boolean =>
+    other.object.kind === kind &&
+    other.object.metadata.name === metadata.name &&
+    getWebhookUrl(other) === getWebhookUrl(target)
+  return current.get(target.id) ?? current.values().find(isRenamed)
 }
 
 function hasBundleController(object: KubeObject): boolean {
@@ -57,7 +78,10 @@ function startsPods({ before, after }: ObjectChange): boolean {
 }
 
 function changesCertificate({ before, after }: ObjectChange): boolean {
-  const isCandidate = after?.kind === 'Secret' || after?.kind === 'Certificate'
+  const keys = Object.keys({ ...fieldsOf(after?.data), ...fieldsOf(after?.stringData) })
+  const isCandidate =
+    after?.kind === 'Certificate' ||
+    (after?.kind === 'Secret' && keys.some(key => certificateKeyPattern.test(key)))
   return (
     isCandidate && ['data', 'stringData', 'spec'].some(field => !isEqual(at(before, field), at(after, field)))
   )
@@ -75,7 +99,7 @@ const hostOf = (target: TlsTarget): string => URL.parse(getWebhookUrl(target))?.
 /** Finds a change of the CA or the Service name that the unchanged serving certificate does not fit. */
 export function checkTrust(target: TlsTarget, context: TrustContext): EntryFinding | null {
   const { current, now } = context
-  const before = current.get(target.id)
+  const before = findStored(target, current)
   if (before === undefined || before.object === target.object) return null
   const host = hostOf(target)
   const isSameHost = hostOf(before) === host

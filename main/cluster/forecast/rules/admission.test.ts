@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest'
+import { runSteps } from '#shared/async/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { webhooks } from '#test/support/admission/cluster.ts'
+import { createLimitRange, enforce, writeRule } from '#test/support/admission/workloads.ts'
+import { createForecastInput, namespaceWithAccount, node, running } from '#test/support/forecastInput.ts'
+import { object } from '#test/support/platform/objects.ts'
+import { forecastChange } from './change.ts'
+
+const base = [
+  node('n1'),
+  ...namespaceWithAccount('shop'),
+  ...running('Deployment', 'shop/web', ['n1']),
+  object('storage.k8s.io/v1', 'StorageClass', 'fast', { provisioner: 'example.com/disk' }),
+]
+
+function forecast(objects: readonly KubeObject[], before: KubeObject | null, after: KubeObject) {
+  const changes = [{ before, after }]
+  const { breaks, gaps } = runSteps(
+    forecastChange(createForecastInput([...base, ...objects], changes), changes),
+  )
+  return { causes: breaks.map(({ responsibleObject }) => responsibleObject.kind), gaps }
+}
+
+it.each([
+  [{ rules: [writeRule('services')] }, { rules: [writeRule('services', 'pods')] }],
+  [{}, { rules: [writeRule('*')] }],
+  [{}, { rules: [writeRule('pods/*')] }],
+  [{ rules: [{ ...writeRule('pods'), operations: ['UPDATE'] }] }, {}],
+  [{ objectSelector: { matchLabels: { checked: 'yes' } } }, {}],
+  [{ matchConditions: [{ name: 'one', expression: 'request.name == "one"' }] }, {}],
+])('reports a failing webhook again if it is widened, but not if it is narrowed: %#', (narrow, wide) => {
+  const clientConfig = { service: { namespace: 'shop', name: 'gone' } }
+  const create = (fields: object) =>
+    webhooks('Validating', 'guard', { name: 'guard', clientConfig, rules: [writeRule('pods')], ...fields })
+  const edit = (from: object, to: object) => forecast([create(from)], create(from), create(to)).causes
+  expect(edit(narrow, wide)).toHaveLength(1)
+  expect(edit(wide, narrow)).toEqual([])
+})
+
+const maxStorage = (storage: string) => [
+  createLimitRange('shop', { type: 'PersistentVolumeClaim', max: { storage } }),
+]
+const requireLabel = (key: string) =>
+  enforce('labels', 'persistentvolumeclaims', `"${key}" in object.metadata.labels`)
+
+it.each([
+  [maxStorage('1Gi'), ['LimitRange']],
+  [maxStorage('5Gi'), []],
+  [requireLabel('owner'), ['ValidatingAdmissionPolicy']],
+  [requireLabel('app'), []],
+  [requireLabel('backup'), []],
+])('runs admission on the new claims of a StatefulSet: %#', (objects, causes) => {
+  const claim = {
+    metadata: { name: 'data', labels: { backup: 'daily' } },
+    spec: {
+      storageClassName: 'fast',
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '5Gi' } },
+    },
+  }
+  const [db] = running('StatefulSet', 'shop/db', ['n1'], { spec: { volumeClaimTemplates: [claim] } })
+  expect(forecast(objects, null, db)).toEqual({ causes, gaps: [] })
+})
+
+it.each([
+  ['kyverno.io/v1', 'ClusterPolicy', { rules: [{ name: 'pin', mutate: { patchStrategicMerge: {} } }] }],
+  ['policies.kyverno.io/v1', 'MutatingPolicy', { matchConstraints: { resourceRules: [writeRule('pods')] } }],
+])('reports a gap for the mutations of a new %s %s', (apiVersion, kind, spec) => {
+  expect(forecast([], null, object(apiVersion, kind, 'pin', { spec })).gaps).toContain(
+    `New Pods were checked without the planned mutations of ${kind} pin.`,
+  )
+})
