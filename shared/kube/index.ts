@@ -17,7 +17,7 @@ export type { KubeObject, ManagedFieldsEntry, ObjectMeta, OwnerReference } from 
 export * from './path.ts'
 export { guessResourceName, pluralOf } from './plural.ts'
 export { formatPointer, parsePointer } from './pointer.ts'
-export { quantityToNumber } from './quantity.ts'
+export { quantityToNumber, scaleCount } from './quantity.ts'
 export { isAllReady } from './readiness.ts'
 export * from './ref.ts'
 export * from './resource.ts'

@@ -28,3 +28,8 @@ export function quantityToNumber(text: string): number | null {
   const factor = exponent === undefined ? factors.get(suffix) : 10 ** Number(exponent)
   return factor === undefined ? null : Number(digits) * factor
 }
+
+/** Scales a number or a percentage. Source: apimachinery, intstr.GetScaledValueFromIntOrPercent. */
+export function scaleCount(value: unknown, total: number, round: (value: number) => number): number {
+  return (typeof value === 'string' ? round((Number.parseInt(value, 10) * total) / 100) : Number(value)) || 0
+}

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
 import { runSteps } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
+import type { ObjectChange } from '#shared/overlay/index.ts'
 import { webhooks } from '#test/support/admission/cluster.ts'
 import { createLimitRange, enforce, writeRule } from '#test/support/admission/workloads.ts'
+import { withField } from '#test/support/forecast/edits.ts'
 import { createForecastInput, namespaceWithAccount, node, running } from '#test/support/forecastInput.ts'
 import { object } from '#test/support/platform/objects.ts'
 import { forecastChange } from './change.ts'
@@ -69,5 +71,28 @@ it.each([
 ])('reports a gap for the mutations of a new %s %s', (apiVersion, kind, spec) => {
   expect(forecast([], null, object(apiVersion, kind, 'pin', { spec })).gaps).toContain(
     `New Pods were checked without the planned mutations of ${kind} pin.`,
+  )
+})
+
+it.each([
+  ['oldObject != null || "team" in object.metadata.labels', true],
+  ['oldObject != null || object.spec.replicas >= 2', true],
+  ['object.spec.replicas >= 1', true],
+  ['oldObject == null || object.spec.replicas == oldObject.spec.replicas', true],
+  ['object.spec.replicas <= 2', false],
+])('if ReplicaSets need %s, Pods are replaced, and rollouts are denied: %s', (expression, isDenied) => {
+  const [api, ...pods] = running('Deployment', 'shop/api', ['n1', 'n1'])
+  const policy = enforce('guard', 'replicasets', expression)
+  const objects = [node('n1'), ...namespaceWithAccount('shop'), api, ...pods]
+  const listTitles = (stored: readonly KubeObject[], ...changes: ObjectChange[]) =>
+    runSteps(forecastChange(createForecastInput([...objects, ...stored], changes), changes)).breaks.map(
+      ({ when, title }) => `${when}: ${title}`,
+    )
+  const later = isDenied ? ['later: Deployment api in shop could not be deployed again'] : []
+  const restarted = withField(api, ['spec', 'template', 'metadata', 'annotations'], { restarted: 'now' })
+  expect(listTitles([], ...policy.map(after => ({ before: null, after })))).toEqual(later)
+  expect(listTitles(policy, { before: pods[0]!, after: null })).toEqual([])
+  expect(listTitles(policy, { before: api, after: restarted })).toEqual(
+    isDenied ? [expect.stringMatching(/^now/)] : [],
   )
 })

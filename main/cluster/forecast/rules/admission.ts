@@ -30,6 +30,8 @@ export interface RequiredWebhook {
   readonly isCertain: boolean
 }
 
+export type Denial = Pick<AdmissionAnswer, 'denial' | 'deniedBy'>
+
 /** Assumes that every webhook is available, and ignores ResourceQuotas. The forecast checks both itself. */
 export interface AdmissionAnswer {
   /** The API server's error, with Secret values masked. Null unless the denial is certain. */
@@ -43,6 +45,8 @@ export interface AdmissionAnswer {
   readonly webhooks: readonly RequiredWebhook[]
   /** The mutating webhooks that match the Pod, and whose changes no sample Pod shows. */
   readonly unknownMutators: readonly string[]
+  /** Why a Deployment cannot create its new ReplicaSet or scale down the old one. Single Pods are still replaced. */
+  readonly replicaSetDenial?: Denial
   /** What changes the template of a Deployment's new ReplicaSet, so that the controller creates more endlessly. */
   readonly replicaSetMutator: { readonly object: LinkedObject; readonly isCertain: boolean } | null
 }

@@ -5,11 +5,11 @@ import { type GraphResource, internKind, toPodOutline } from '#main/cluster/mode
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { evaluateEviction, getDisruptionsAllowed } from '#shared/apiserver/eviction/pdb.ts'
 import { namespaceOf, selectorAt } from '#shared/kinds/index.ts'
-import { at, isSet, matchesLabels, stringMapAt, type Target, toRef } from '#shared/kube/index.ts'
+import { at, isSet, matchesLabels, scaleCount, stringMapAt, type Target, toRef } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
 import type { Outcome } from './outcomes.ts'
-import { isActivePod, isServingPod, labelOf, scaleCount } from './workloads.ts'
+import { isActivePod, isServingPod, labelOf } from './workloads.ts'
 
 export const pdbKind = internKind({ group: 'policy', kind: 'PodDisruptionBudget' })
 

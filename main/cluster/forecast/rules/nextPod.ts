@@ -9,7 +9,7 @@ import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { type KubeObject, objectOf } from '#shared/kube/index.ts'
 import { createPodOwner } from '#shared/policy/audit/nextPod.ts'
-import type { AdmissionAnswer, AdmissionQuestion } from './admission.ts'
+import type { AdmissionAnswer, AdmissionQuestion, Denial } from './admission.ts'
 import type { Capacity } from './capacity.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { findKubeletRejection } from './kubelet.ts'
@@ -22,9 +22,13 @@ export interface NextPod extends Pick<AdmissionAnswer, 'webhooks' | 'unknownMuta
   readonly pod: KubeObject
   /** Why no such Pod can start, however much room there is. */
   readonly blocker: Explanation | null
+  /** Why admission stops a rollout before or after it creates such Pods. */
+  readonly rolloutBlocker: Explanation | null
   /** Admission has not answered yet, so this computation will be repeated. */
   readonly isProvisional: boolean
 }
+
+const replicaSetChanges = 'ReplicaSet changes'
 
 function ask(
   { context, side }: ClusterSide,
@@ -62,7 +66,16 @@ export function checkNextPod(cluster: ClusterSide, workload: Workload, readsSecr
   const missing =
     findMissingReference(cluster, pod, readsSecrets) ?? findKubeletRejection(cluster, workload, pod)
   const blocker = denial === null ? missing : explainPodDenial(cluster, workload, denial, deniedBy)
-  return { pod, blocker, isProvisional: answer === undefined, webhooks, unknownMutators, replicaSetMutator }
+  const rolloutBlocker = explainDenial(workload, replicaSetChanges, answer?.replicaSetDenial)
+  return {
+    pod,
+    blocker,
+    rolloutBlocker,
+    isProvisional: answer === undefined,
+    webhooks,
+    unknownMutators,
+    replicaSetMutator,
+  }
 }
 
 export function explainPodDenial(
@@ -86,14 +99,9 @@ function explainDeniedBy(rule: LinkedObject, requests: string, message: string):
 /** Why the workload cannot be rolled out again as it is. */
 export function findDeployBlocker(cluster: ClusterSide, workload: Workload): Explanation | null {
   if (['Job', 'ReplicaSet'].includes(workload.object.kind)) return null
-  const { denial = null, deniedBy = null } = ask(cluster, 'deploy', workload) ?? {}
-  if (denial === null) return null
-  return deniedBy === null
-    ? createExplanation('policy', workload.resource, {
-        title: 'The API server denies the update',
-        detail: denial,
-      })
-    : explainDeniedBy(deniedBy, 'the update', denial)
+  const denial = explainDenial(workload, 'the update', ask(cluster, 'deploy', workload))
+  if (denial !== null || workload.pods.length === 0) return denial
+  return explainDenial(workload, replicaSetChanges, ask(cluster, 'pod', workload)?.replicaSetDenial)
 }
 
 /** Why admission would deny a claim that is created for the workload's next Pod. */
@@ -102,11 +110,19 @@ export function findClaimDenial(
   workload: Workload,
   claim: KubeObject,
 ): Explanation | null {
-  const { denial = null, deniedBy = null } = ask(cluster, 'claim', { ...workload, object: claim }) ?? {}
+  return explainDenial(workload, 'new PVCs', ask(cluster, 'claim', { ...workload, object: claim }))
+}
+
+function explainDenial(
+  { resource }: Workload,
+  requests: string,
+  answer: Denial | undefined,
+): Explanation | null {
+  const { denial = null, deniedBy = null } = answer ?? {}
   if (denial === null) return null
   return deniedBy === null
-    ? explainPodDenial(cluster, workload, denial)
-    : explainDeniedBy(deniedBy, 'new PVCs', denial)
+    ? createExplanation('policy', resource, { title: `The API server denies ${requests}`, detail: denial })
+    : explainDeniedBy(deniedBy, requests, denial)
 }
 
 /** Why the ReplicaSet or Job for a new revision would not work. */

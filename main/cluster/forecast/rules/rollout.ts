@@ -99,9 +99,14 @@ export function* findReplacementBlocker(
   if (resource.kind.kind === 'CronJob')
     for (const pod of listOwnedPods(cluster.model, resource)) fork.stopped.add(pod)
   if (strategy.desired === 0) return workload.pods.some(isServingPod) ? explainNoNodes(workload) : null
+  // A Deployment with Pods has a ReplicaSet that replaces them. `findDeployBlocker` reports its next rollout.
+  const denial = workload.pods.length === 0 ? next.rolloutBlocker : null
   return yield* finishRollout(
     fork,
-    withBlocker({ workload, next, strategy, outdated }, findRevisionBlocker(capacity, workload, next)),
+    withBlocker(
+      { workload, next, strategy, outdated },
+      denial ?? findRevisionBlocker(capacity, workload, next),
+    ),
   )
 }
 

@@ -98,7 +98,7 @@ function planRollout(
     return { workload, next, outdated, strategy: { ...strategy, maxSurge: 0, maxUnavailable: 1 } }
   return withBlocker(
     { workload, next, strategy, outdated },
-    findRevisionBlocker(new Capacity(planned), workload, next),
+    next.rolloutBlocker ?? findRevisionBlocker(new Capacity(planned), workload, next),
   )
 }
 

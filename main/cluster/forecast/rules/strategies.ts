@@ -2,7 +2,16 @@
 
 import { type GraphResource, nodeNameOf } from '#main/cluster/model/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
-import { at, fieldsOf, type KubeObject, listAt, numberAt, objectsAt, textAt } from '#shared/kube/index.ts'
+import {
+  at,
+  fieldsOf,
+  type KubeObject,
+  listAt,
+  numberAt,
+  objectsAt,
+  scaleCount,
+  textAt,
+} from '#shared/kube/index.ts'
 import {
   matchesNodeAffinity,
   requiredField,
@@ -11,7 +20,7 @@ import {
   toleratesNode,
 } from '#shared/scheduling/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
-import { isServingPod, scaleCount, type Workload } from './workloads.ts'
+import { isServingPod, type Workload } from './workloads.ts'
 
 export interface Strategy {
   readonly desired: number

@@ -86,11 +86,6 @@ export function readWorkload(cluster: ClusterSide, id: string): Workload | undef
   return { resource, object, pods: pods.sort((a, b) => a.created - b.created || byId(a, b)) }
 }
 
-/** Scales a number or a percentage. Source: apimachinery, intstr.GetScaledValueFromIntOrPercent. */
-export function scaleCount(value: unknown, total: number, round: (value: number) => number): number {
-  return (typeof value === 'string' ? round((Number.parseInt(value, 10) * total) / 100) : Number(value)) || 0
-}
-
 /** The active Pods of a workload and of its ReplicaSets or Jobs, newest first. */
 export function listOwnedPods({ graph }: ClusterModel, { id }: GraphResource): readonly GraphResource[] {
   return [...graph.dependentsOf(id)]

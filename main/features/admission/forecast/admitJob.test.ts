@@ -15,6 +15,7 @@ import {
 } from '#test/support/admission/traceCluster.ts'
 import { createDeployment, createLimitRange, enforce, writeRule } from '#test/support/admission/workloads.ts'
 import { createModel } from '#test/support/clusterModel.ts'
+import { withField } from '#test/support/forecast/edits.ts'
 import { runAdmitJob } from './admitJob.ts'
 import type { WorkerQuestion } from './messages.ts'
 
@@ -166,6 +167,18 @@ describe('a mutating webhook', () => {
     expect(answer).toMatchObject({ ...allowed, unknownMutators: [] })
     expect(getNames(answer)).toEqual(['app', 'mesh'])
     expect(at(answer.pod, 'spec', 'nodeName')).toBeUndefined()
+  })
+
+  it.each([
+    ['checksum/proxy-config', ['app', 'mesh']],
+    ['example.com/haproxy-version', ['app', 'mesh']],
+    ['sidecar.istio.io/inject', ['app']],
+  ])('after a new annotation %s, expects %j', (key, names) => {
+    const workload = withField(web, ['spec', 'template', 'metadata', 'annotations'], { [key]: 'false' })
+    const changes = [{ before: web, after: workload }]
+    expect(getNames(admit([injector], { workload, changes, sample: createSample([app, sidecar]) }))).toEqual(
+      names,
+    )
   })
 
   it('does not avert a denial if the sample shows no change', () => {

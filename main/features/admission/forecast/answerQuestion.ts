@@ -21,7 +21,7 @@ import { type AssumedTrace, findSameWebhook, traceAssumed } from './assumedTrace
 import { type ClusterSides, describeUnappliedMutations } from './clusterSides.ts'
 import { applyInjection } from './injection.ts'
 import type { WorkerAnswer, WorkerQuestion } from './messages.ts'
-import { createDeployRequest, createOwnerRequest, createRequest } from './requests.ts'
+import { createDeployRequest, createOwnerRequest, createRequest, createScaleDownRequest } from './requests.ts'
 import { getStepObject, getVerdict, type Verdict } from './verdict.ts'
 import { createUnknownAnswer, isRolledOut } from './workloads.ts'
 
@@ -69,7 +69,10 @@ function answerPod(context: Context): WorkerAnswer {
     return { answer: createUnknownAnswer(workload, 'It has no Pod template.'), usesSample: false }
   const pod = traceNextPod(request, context)
   const traces = owner === null ? [pod] : [owner, pod]
-  const verdict = combineVerdicts(traces, context)
+  const verdict =
+    owner && workload.kind === 'Deployment'
+      ? getDeploymentVerdict(owner, pod, context)
+      : combineVerdicts(traces, context)
   const answer: AdmissionAnswer = {
     ...verdict,
     gaps: [...verdict.gaps, ...describeUnappliedMutations(context.plan)],
@@ -81,6 +84,28 @@ function answerPod(context: Context): WorkerAnswer {
     replicaSetMutator: owner && workload.kind === 'Deployment' ? findReplicaSetMutator(owner, context) : null,
   }
   return { answer, usesSample: traces.some(({ mutators }) => mutators.length > 0) }
+}
+
+function getDeploymentVerdict(
+  owner: CheckedTrace,
+  pod: CheckedTrace,
+  context: Context,
+): Verdict & Pick<AdmissionAnswer, 'replicaSetDenial'> {
+  const { stored, workload, sample } = context
+  // During a rollout, the template of the old ReplicaSet is not known.
+  const scaleDown = createScaleDownRequest(isRolledOut(stored) ? stored : workload)
+  const updates = scaleDown === null ? [] : [traceWorkload(scaleDown, getCreationTime(sample), context)]
+  const rollout = combineVerdicts([owner, ...updates], context)
+  const { denial, deniedBy, gaps } = combineVerdicts([pod], context)
+  return {
+    denial,
+    deniedBy,
+    gaps: [...new Set([...rollout.gaps, ...gaps])],
+    webhooks: combineVerdicts([owner, pod], context).webhooks,
+    ...(rollout.denial !== null && {
+      replicaSetDenial: { denial: rollout.denial, deniedBy: rollout.deniedBy },
+    }),
+  }
 }
 
 function combineVerdicts(traces: readonly CheckedTrace[], { cluster, workload, type }: Context): Verdict {

@@ -1,7 +1,16 @@
 /** The requests that precede a workload's next Pod. */
 
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
-import { at, type Fields, fieldsOf, type KubeObject, objectOf, parseApiVersion } from '#shared/kube/index.ts'
+import {
+  at,
+  type Fields,
+  fieldsOf,
+  type KubeObject,
+  numberAt,
+  objectOf,
+  parseApiVersion,
+  scaleCount,
+} from '#shared/kube/index.ts'
 import { createAuditRequest } from '#shared/policy/audit/auditor.ts'
 import { createPodOwner } from '#shared/policy/audit/nextPod.ts'
 import { getLikelyRequester } from '#shared/policy/audit/requester.ts'
@@ -45,5 +54,28 @@ export function createOwnerRequest(workload: KubeObject): TraceRequest | null {
     ['spec', 'selector', 'matchLabels'],
     ['spec', 'template', 'metadata', 'labels'],
   ].reduce((object, path) => addAt(object, path, hashLabel), addAt(owner, ['metadata'], { annotations }))
-  return { ...createRequest(owner, 'CREATE'), object: objectOf(replicaSet) }
+  const object = objectOf(addAt(replicaSet, ['spec'], { replicas: getInitialReplicas(workload) }))
+  return { ...createRequest(owner, 'CREATE'), object }
+}
+
+/** Source: NewRSNewReplicas in kubernetes, pkg/controller/deployment/util. */
+function getInitialReplicas(deployment: KubeObject): number {
+  const desired = numberAt(deployment, 'spec', 'replicas') ?? 1
+  const strategy = at(deployment, 'spec', 'strategy')
+  if (at(strategy, 'type') === 'Recreate') return desired
+  const surge = scaleCount(at(strategy, 'rollingUpdate', 'maxSurge') ?? '25%', desired, Math.ceil)
+  return Math.max(0, Math.min(desired, desired + surge - getCurrentReplicas(deployment)))
+}
+
+function getCurrentReplicas(deployment: KubeObject): number {
+  return numberAt(deployment, 'status', 'replicas') ?? 0
+}
+
+/** Scales a Deployment's current ReplicaSet to zero, which ends a rollout. Null if it has no Pods. */
+export function createScaleDownRequest(deployment: KubeObject): TraceRequest | null {
+  const replicas = getCurrentReplicas(deployment)
+  const creation = replicas === 0 ? null : createOwnerRequest(deployment)
+  if (creation === null) return null
+  const scaleTo = (count: number): Fields => addAt(creation.object, ['spec'], { replicas: count })
+  return { ...createRequest(scaleTo(replicas) as KubeObject, 'UPDATE'), object: objectOf(scaleTo(0)) }
 }

@@ -6,11 +6,12 @@ import { objectKey } from '../trace/keys.ts'
 
 const contentKeys = new WeakMap<KubeObject, string>()
 
-/** Stays the same when only the status changes. */
+/** Stays the same when only the status changes, unless the workload gains its first Pod or loses its last. */
 export function getContentKey(workload: KubeObject): string {
   return getOrCreate(contentKeys, workload, () => {
     const { resourceVersion: _version, managedFields: _fields, ...metadata } = workload.metadata
-    return hash('sha256', JSON.stringify([workload.kind, metadata, workload.spec]), 'base64')
+    const hasPods = Boolean(fieldsOf(workload.status).replicas)
+    return hash('sha256', JSON.stringify([workload.kind, metadata, workload.spec, hasPods]), 'base64')
   })
 }
 
