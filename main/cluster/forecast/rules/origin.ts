@@ -77,7 +77,9 @@ function describeChange(
   const isRelevant = ({ path, after: value }: FieldChange): boolean =>
     fieldPatterns[problem.code]?.test(path.join('.')) ?? value === problem.responsibleObject.name
   const isMentioned = (item: FieldChange): boolean =>
-    [item.after, item.before, item.path.at(-1)].some(value => value !== '' && words.has(String(value)))
+    [item.after, item.before, item.path.at(-1)].some(
+      value => value !== '' && typeof value !== 'object' && words.has(String(value)),
+    )
   // Each criterion outweighs all the later ones together.
   const rank = (item: FieldChange): number =>
     [isRelevant(item), isMentioned(item), item.path[0] === 'spec', !item.path.includes('annotations')].reduce(
