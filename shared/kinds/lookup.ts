@@ -60,6 +60,8 @@ export interface Reference {
   readonly isReadAtStart?: boolean
   /** The keys of a ConfigMap or Secret that are used. Absent if all are. */
   readonly keys?: readonly string[]
+  /** The keys that are mounted with `subPath`. The kubelet mounts an empty directory for a missing one. */
+  readonly subPathKeys?: readonly string[]
 }
 
 export const kinds = {

@@ -15,7 +15,10 @@ export const podSelectorKinds: readonly GroupKind[] = [
   { group: 'networking.k8s.io', kind: 'NetworkPolicy' },
 ]
 
-type Usage = Partial<Pick<Reference, 'isOptional' | 'isReadAtStart'>>
+type Usage = Partial<Pick<Reference, 'isOptional' | 'isReadAtStart' | 'subPathKeys'>>
+
+/** Leaves out `.`, and the kubelet's own `..data`. */
+const keyPattern = /^(?!\.(\.|$))[\w.-]+$/
 
 function hasSubPath(mount: unknown): boolean {
   return textAt(mount, 'subPath') !== '' || textAt(mount, 'subPathExpr') !== ''
@@ -30,7 +33,7 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
     kind: GroupKind,
     source: unknown,
     field = 'name',
-    { isOptional = false, isReadAtStart = relation === 'reads' }: Usage = {},
+    { isOptional = false, isReadAtStart = relation === 'reads', subPathKeys = [] }: Usage = {},
   ): void => {
     if (source === undefined) return
     const keys = [source, ...listAt(source, 'items')].flatMap(item => textAt(item, 'key') || [])
@@ -40,6 +43,8 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
         ...reference,
         ...(isReadAtStart && { isReadAtStart }),
         ...(keys.length > 0 && { keys }),
+        // With `items`, a subPath names the path of an item.
+        ...(keys.length === 0 && subPathKeys.length > 0 && { subPathKeys }),
       })
   }
   add('runs on', kinds.node, spec, 'nodeName', { isOptional: true })
@@ -63,8 +68,11 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
     const volumeMounts = mountsByVolume.get(textAt(volume, 'name')) ?? []
     // The kubelet skips a volume that no container mounts. The scheduler still needs its PVC.
     const usage = { isOptional: volumeMounts.length === 0, isReadAtStart: volumeMounts.some(hasSubPath) }
-    add('mounts', kinds.configMap, at(volume, 'configMap'), 'name', usage)
-    add('mounts', kinds.secret, at(volume, 'secret'), 'secretName', usage)
+    const subPathKeys = volumeMounts
+      .map(mount => textAt(mount, 'subPath'))
+      .filter(path => keyPattern.test(path))
+    add('mounts', kinds.configMap, at(volume, 'configMap'), 'name', { ...usage, subPathKeys })
+    add('mounts', kinds.secret, at(volume, 'secret'), 'secretName', { ...usage, subPathKeys })
     add('mounts', kinds.volumeClaim, at(volume, 'persistentVolumeClaim'), 'claimName')
     if (object.kind === 'Pod' && at(volume, 'ephemeral') !== undefined)
       add('mounts', kinds.volumeClaim, { name: `${object.metadata.name}-${textAt(volume, 'name')}` })

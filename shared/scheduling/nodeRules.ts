@@ -91,6 +91,6 @@ function matchesAll(requirements: readonly unknown[], labels: Labels | undefined
   })
 }
 
-export function selectNodeByName(name: string): object {
-  return { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [name] }] }] }
+export function selectNodeByName(name: string, operator: 'In' | 'NotIn' = 'In'): object {
+  return { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator, values: [name] }] }] }
 }

@@ -58,7 +58,7 @@ export function createForecastInput(
           overlay,
           options,
         ).answers[0]?.answer,
-      findFailures: (current, planned) => finder.find(current.sources, planned.sources),
+      findFailures: (current, planned, side) => finder.find(current.sources, planned.sources, side),
     },
   }
 }

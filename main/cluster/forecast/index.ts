@@ -2,6 +2,13 @@
 
 export type { AdmissionSession, OpenAdmissionSession } from './admissionSession.ts'
 export { createForecastHandlers, forecastDrains, watchChangeForecast } from './handlers.ts'
-export type { AdmissionAnswer, AdmissionQuestion, RequiredWebhook } from './rules/admission.ts'
+export type {
+  AdmissionAnswer,
+  AdmissionQuestion,
+  ControllerRequest,
+  FoundFailures,
+  RequiredWebhook,
+  Side,
+} from './rules/admission.ts'
 export { matchesEvictions } from './rules/drainWebhooks.ts'
 export type { ForecastDependencies } from './watchForecast.ts'

@@ -197,6 +197,7 @@ function getDaemonSetAdditions(owner: OwnerReference, spec: JsonObject, object: 
   }
 }
 
+export const jobTrackingFinalizer = 'batch.kubernetes.io/job-tracking'
 const completionIndexKey = 'batch.kubernetes.io/job-completion-index'
 
 function getJobAdditions(owner: OwnerReference, spec: JsonObject): PodAdditions {
@@ -213,10 +214,7 @@ function getJobAdditions(owner: OwnerReference, spec: JsonObject): PodAdditions 
         }
   const templateFinalizers = objectOf(template.metadata).finalizers
   const finalizers = [
-    ...new Set([
-      ...(Array.isArray(templateFinalizers) ? templateFinalizers : []),
-      'batch.kubernetes.io/job-tracking',
-    ]),
+    ...new Set([...(Array.isArray(templateFinalizers) ? templateFinalizers : []), jobTrackingFinalizer]),
   ]
   if (spec.completionMode !== 'Indexed') return { owner, labels, metadata: { finalizers } }
   const containerLists = ['initContainers', 'containers'].flatMap(list => {

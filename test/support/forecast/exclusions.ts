@@ -26,6 +26,8 @@ const invisible: Record<string, RegExp> = {
   'certificate content': /^Secret\/\S+-tls data\/tls/,
   'probe, hook or pull Secret': /\/(\w+Probe|lifecycle|readinessGates)\b|\bimagePullSecrets\b/,
   'autoscaling metric': /^HorizontalPodAutoscaler\/\S+ spec\/metrics/,
+  'request that an autoscaler needs': /^Deployment\/web \S+\/resources(\/requests(\/cpu)?)?$/,
+  subPath: /\/subPath$/,
   'StatefulSet DNS': /^Service\/db delete/,
 }
 

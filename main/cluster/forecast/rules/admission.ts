@@ -10,7 +10,7 @@ export type Side = 'before' | 'after'
 
 export interface AdmissionQuestion {
   /**
-   * `pod`: the controllers create the next Pod, and the ReplicaSet or Job that owns it.
+   * `pod`: the controllers create the next Pod and the Job that owns it, and make their other requests.
    * `deploy`: the workload's deployer rolls it out again with the same spec.
    * `claim`: a controller creates a PersistentVolumeClaim from a template.
    */
@@ -32,6 +32,18 @@ export interface RequiredWebhook {
 
 export type Denial = Pick<AdmissionAnswer, 'denial' | 'deniedBy'>
 
+/** What the control plane requests for a workload, apart from creating its Pods. */
+export type ControllerRequest =
+  | 'createReplicaSet'
+  /** Scales the old ReplicaSet to zero, which ends a rollout. */
+  | 'retireReplicaSet'
+  /** Follows a planned change of the replica count. */
+  | 'resizeReplicaSet'
+  | 'bindPod'
+  | 'deletePod'
+  /** Removes the finalizer with which a Job tracks its Pod. */
+  | 'finishPod'
+
 /** Assumes that every webhook is available, and ignores ResourceQuotas. The forecast checks both itself. */
 export interface AdmissionAnswer {
   /** The API server's error, with Secret values masked. Null unless the denial is certain. */
@@ -45,10 +57,16 @@ export interface AdmissionAnswer {
   readonly webhooks: readonly RequiredWebhook[]
   /** The mutating webhooks that match the Pod, and whose changes no sample Pod shows. */
   readonly unknownMutators: readonly string[]
-  /** Why a Deployment cannot create its new ReplicaSet or scale down the old one. Single Pods are still replaced. */
-  readonly replicaSetDenial?: Denial
+  /** The other requests that are certain to be denied. Only for a `pod` question. */
+  readonly otherDenials?: Readonly<Partial<Record<ControllerRequest, Denial>>>
   /** What changes the template of a Deployment's new ReplicaSet, so that the controller creates more endlessly. */
   readonly replicaSetMutator: { readonly object: LinkedObject; readonly isCertain: boolean } | null
+}
+
+export interface FoundFailures {
+  readonly failures: readonly Failure[]
+  /** What may fail, but could not be checked. */
+  readonly gaps: readonly string[]
 }
 
 /** Like the model, it never waits. It records what it lacks, and the caller loads that and asks again. */
@@ -59,5 +77,5 @@ export interface AdmissionEvidence {
    * The webhooks, conversion webhooks, APIServices and policies that fail in `planned`, in the form that the
    * problem list uses. Pass `current` twice for the cluster as it is.
    */
-  findFailures(current: ClusterModel, planned: ClusterModel): Steps<readonly Failure[]>
+  findFailures(current: ClusterModel, planned: ClusterModel, side: Side): Steps<FoundFailures>
 }

@@ -13,6 +13,8 @@ import { isActivePod, isServingPod, labelOf } from './workloads.ts'
 
 export const pdbKind = internKind({ group: 'policy', kind: 'PodDisruptionBudget' })
 
+const unscalableKinds: readonly string[] = ['batch/Job', 'apps/DaemonSet']
+
 export interface HeldEviction {
   readonly pdb: Target
   /** Null if the eviction only waits until other evicted Pods are replaced. */
@@ -46,13 +48,30 @@ function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boole
     desiredHealthy,
     disruptionsAllowed: expectedPods === 0 ? 0 : Math.max(0, currentHealthy - desiredHealthy),
     observedGeneration: metadata.generation,
+    ...findSyncFailure(cluster, pdb),
   }
   return { ...pdb, object: { ...pdb.object, status } }
 }
 
-export function findCoveredPods(cluster: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
+/** Except for an integer minAvailable, the controller reads the scale of every Pod's owner, also of finished Pods. */
+function findSyncFailure(cluster: ClusterSide, pdb: Target): object | undefined {
+  const { spec } = pdb.object
+  if (!isSet(spec, 'maxUnavailable') && typeof at(spec, 'minAvailable') !== 'string') return undefined
+  const owner = selectPods(cluster, pdb)
+    .flatMap(({ pod, owners }) => (pod?.hasController ? owners.slice(0, 1) : []))
+    .find(({ kind }) => unscalableKinds.includes(kind.key))
+  if (owner === undefined) return undefined
+  const message = `it selects Pods of ${labelOf(owner)}, which has no scale subresource`
+  return { disruptionsAllowed: 0, conditions: [{ reason: 'SyncFailed', message }] }
+}
+
+function selectPods(cluster: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
   const selector = selectorAt(object, 'spec', 'selector')
-  return selector === null ? [] : cluster.select(ref.namespace, selector).filter(isActivePod)
+  return selector === null ? [] : cluster.select(ref.namespace, selector)
+}
+
+export function findCoveredPods(cluster: ClusterSide, pdb: Target): readonly GraphResource[] {
+  return selectPods(cluster, pdb).filter(isActivePod)
 }
 
 /** The evictions that do not succeed at once, by Pod ID. `cluster` still has the Pods. */

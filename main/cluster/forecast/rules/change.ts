@@ -4,6 +4,7 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { mapSteps, type Steps } from '#shared/async/index.ts'
 import type { Forecast } from '#shared/ipc/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
+import { findBlindAutoscalers } from './autoscalers.ts'
 import { findUnsatisfiableBudgets } from './budgets.ts'
 import { Capacity } from './capacity.ts'
 import { findAbandonedClients } from './clients.ts'
@@ -23,9 +24,9 @@ import { withOrigin } from './origin.ts'
 import { type Comparison, type Outcome, observedCodes, toBreaks } from './outcomes.ts'
 import { findUnrecoverable, listPodWebhookServices } from './recovery.ts'
 import { findBrokenRestarts } from './restarts.ts'
-import { findWorkloadRisks } from './risks.ts'
+import { blocksPods, findWorkloadRisks } from './risks.ts'
 import { type Settlement, settle } from './settle.ts'
-import { findFrozenServices } from './traffic.ts'
+import { describeStrayBackends, findFrozenServices } from './traffic.ts'
 import { isWidened } from './widenedWebhooks.ts'
 import { isControllerKind, readWorkload } from './workloads.ts'
 
@@ -50,6 +51,11 @@ export function* forecastChange(
     ...links.broken,
     ...findAbandonedClients(settlement),
     ...findStorageInUse(settlement),
+    ...findBlindAutoscalers(
+      before,
+      after,
+      settlement.rollouts.map(({ workload }) => workload.resource),
+    ),
     ...(finalizers.now ?? []),
   ]
   const later = [
@@ -86,7 +92,7 @@ export function* forecastChange(
     resolves: problems.filter(({ code }) => !observedCodes.has(code)),
     notes: context.notes,
     notPredicted: listNotPredicted(settlement),
-    gaps: [...context.gaps],
+    gaps: [...describeStrayBackends(settlement), ...context.gaps],
   }
 }
 
@@ -111,7 +117,6 @@ function* compareWorkloads({ before, after, workloadIds, blockers }: Settlement)
   const planned = new Capacity(after)
   const diagnosis = before.diagnose()
   const keyOf = ({ type, explain }: Outcome): string => `${type}|${explain(diagnosis)?.cause.id}`
-  const blocksPods = ({ type }: Outcome): boolean => type !== 'deploy'
   const checksDeploy = !onlyMovesPods(before.context.changes)
   const broken: Outcome[] = []
   const repaired: GraphResource[] = []

@@ -126,9 +126,11 @@ export class ClusterSide {
     return false
   }
 
-  findFailures(): Steps<readonly Failure[]> {
+  *findFailures(): Steps<readonly Failure[]> {
     const { admission, model } = this.context.input
-    return admission.findFailures(model, this.model)
+    const { failures, gaps } = yield* admission.findFailures(model, this.model, this.side)
+    for (const gap of gaps) this.context.gaps.add(gap)
+    return failures
   }
 
   diagnose(failures: readonly Failure[] = [], predict?: DiagnosisInputs['predict']): Diagnosis {

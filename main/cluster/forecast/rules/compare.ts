@@ -1,6 +1,6 @@
 /** Compares a settled cluster with the cluster before. */
 
-import { idOfObject } from '#main/cluster/diagnosis/index.ts'
+import { type Explanation, idOfObject } from '#main/cluster/diagnosis/index.ts'
 import type { Break } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -37,15 +37,19 @@ export function findSettledOutcomes({
   services,
   heldEvictions,
 }: Settlement): readonly Outcome[] {
-  const workloads = rollouts.flatMap(({ workload: { resource }, strategy }): Outcome | [] => {
+  const workloads = rollouts.flatMap(({ workload: { resource }, strategy, outdated, halt }): Outcome | [] => {
     const blocker = blockers.get(resource.id)
     if (blocker === undefined) return []
     const readyCount = readWorkload(after, resource.id)?.pods.filter(isServingPod).length ?? 0
+    const explain = (): Explanation => blocker
+    if (outdated.length === 0 && readyCount > strategy.desired)
+      return { type: 'scaleDown', resource, status: `${pluralize(readyCount, 'Pod')} left`, explain }
     const status =
       readyCount > 0 && readyCount >= strategy.desired
         ? 'Rollout stalls, old Pods stay'
         : `${readyCount} of ${pluralize(strategy.desired, 'Pod')} ready`
-    return { type: 'rollout', resource, status, explain: () => blocker }
+    const type = blocker === halt && outdated.length > 0 ? 'stall' : 'rollout'
+    return { type, resource, status, explain }
   })
   return [
     ...workloads,

@@ -161,5 +161,11 @@ function findInstaller(cluster: ClusterSide, link: Link): Link | undefined {
         item => !item.isOptional && item.name === link.name && item.kind.kind === link.kind.kind,
       ),
   )
-  return installer && cluster.linkTo(installer)
+  if (installer === undefined) return undefined
+  // Most operators may create any Secret, so the permission alone does not show that this one will.
+  if (installer.kind !== 'Job' && !JSON.stringify(podSpecOf(installer)).includes(link.name))
+    cluster.context.gaps.add(
+      `${labelOf(link)} does not exist. Could not check whether ${labelOf(cluster.linkTo(installer))} creates it.`,
+    )
+  return cluster.linkTo(installer)
 }

@@ -5,9 +5,7 @@ import { nodeNameOf } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { at, listAt, numberAt } from '#shared/kube/index.ts'
-import { toleratesNode } from '#shared/scheduling/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
-import { toTemplatePod } from './nextPod.ts'
 import { explainNoNodes, type Rollout } from './rollout.ts'
 import { isUnreachable } from './strategies.ts'
 import { isServingPod, labelOf, type Workload } from './workloads.ts'
@@ -69,11 +67,13 @@ function findNodeHalt(
   const hosts = old.pods.flatMap(pod => nodes.get(nodeNameOf(pod)) ?? [])
   const unreachable = hosts.filter(isUnreachable)
   if (strategy.desired === 0) return hosts.length > unreachable.length ? explainNoNodes(workload) : null
-  const targeted = unreachable.filter(node => toleratesNode(toTemplatePod(workload), node))
-  if (outdated.length === 0 || strategy.maxSurge > 0 || targeted.length < strategy.maxUnavailable) return null
+  // A Pod on an unreachable node never finishes terminating, and counts as unavailable until it does.
+  const occupied = new Set(planned.model.graph.childrenOf(old.resource).map(nodeNameOf))
+  const stuck = [...nodes.values()].filter(node => isUnreachable(node) && occupied.has(node.metadata.name))
+  if (outdated.length === 0 || strategy.maxSurge > 0 || stuck.length < strategy.maxUnavailable) return null
   return createExplanation('unreadyPod', workload.resource, {
     title: 'Pods on unreachable nodes use up maxUnavailable',
-    detail: `Repair or delete ${formatNameList(targeted.map(({ metadata }) => metadata.name))}, or raise maxUnavailable.`,
+    detail: `Repair or delete ${formatNameList(stuck.map(({ metadata }) => metadata.name))}, or raise maxUnavailable.`,
   })
 }
 

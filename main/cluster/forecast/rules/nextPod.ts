@@ -9,12 +9,12 @@ import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { type KubeObject, objectOf } from '#shared/kube/index.ts'
 import { createPodOwner } from '#shared/policy/audit/nextPod.ts'
-import type { AdmissionAnswer, AdmissionQuestion, Denial } from './admission.ts'
+import type { AdmissionAnswer, AdmissionQuestion, ControllerRequest, Denial } from './admission.ts'
 import type { Capacity } from './capacity.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { findKubeletRejection } from './kubelet.ts'
 import { findQuotaDenial } from './quotas.ts'
-import { findMissingReference } from './references.ts'
+import { findMissingReference, findMissingSubPath } from './references.ts'
 import { listOwnedPods, type Workload } from './workloads.ts'
 
 /** The Pod that a workload's controller would create next. */
@@ -22,13 +22,20 @@ export interface NextPod extends Pick<AdmissionAnswer, 'webhooks' | 'unknownMuta
   readonly pod: KubeObject
   /** Why no such Pod can start, however much room there is. */
   readonly blocker: Explanation | null
-  /** Why admission stops a rollout before or after it creates such Pods. */
-  readonly rolloutBlocker: Explanation | null
+  /** Why admission denies one of the controller's other requests. */
+  explainDenied(request: ControllerRequest): Explanation | null
   /** Admission has not answered yet, so this computation will be repeated. */
   readonly isProvisional: boolean
 }
 
-const replicaSetChanges = 'ReplicaSet changes'
+const requestLabels: Readonly<Record<ControllerRequest, string>> = {
+  createReplicaSet: 'new ReplicaSets',
+  retireReplicaSet: 'ReplicaSet updates',
+  resizeReplicaSet: 'ReplicaSet updates',
+  bindPod: 'Pod bindings',
+  deletePod: 'Pod deletions',
+  finishPod: 'Pod updates',
+}
 
 function ask(
   { context, side }: ClusterSide,
@@ -63,14 +70,18 @@ export function checkNextPod(cluster: ClusterSide, workload: Workload, readsSecr
     replicaSetMutator = null,
   } = answer ?? {}
   const pod = answer?.pod ?? toTemplatePod(workload)
-  const missing =
-    findMissingReference(cluster, pod, readsSecrets) ?? findKubeletRejection(cluster, workload, pod)
-  const blocker = denial === null ? missing : explainPodDenial(cluster, workload, denial, deniedBy)
-  const rolloutBlocker = explainDenial(workload, replicaSetChanges, answer?.replicaSetDenial)
+  const explainDenied = (request: ControllerRequest): Explanation | null =>
+    explainOtherDenial(workload, answer, request)
+  const startBlocker =
+    explainDenied('bindPod') ??
+    findMissingReference(cluster, pod, readsSecrets) ??
+    findMissingSubPath(cluster, workload, readsSecrets) ??
+    findKubeletRejection(cluster, workload, pod)
+  const blocker = denial === null ? startBlocker : explainPodDenial(cluster, workload, denial, deniedBy)
   return {
     pod,
     blocker,
-    rolloutBlocker,
+    explainDenied,
     isProvisional: answer === undefined,
     webhooks,
     unknownMutators,
@@ -101,7 +112,26 @@ export function findDeployBlocker(cluster: ClusterSide, workload: Workload): Exp
   if (['Job', 'ReplicaSet'].includes(workload.object.kind)) return null
   const denial = explainDenial(workload, 'the update', ask(cluster, 'deploy', workload))
   if (denial !== null || workload.pods.length === 0) return denial
-  return explainDenial(workload, replicaSetChanges, ask(cluster, 'pod', workload)?.replicaSetDenial)
+  const answer = ask(cluster, 'pod', workload)
+  return (
+    explainOtherDenial(workload, answer, 'createReplicaSet') ??
+    explainOtherDenial(workload, answer, 'retireReplicaSet') ??
+    explainOtherDenial(workload, answer, 'deletePod')
+  )
+}
+
+/** Why a Job would never count its Pods as finished. */
+export function findFinishBlocker(cluster: ClusterSide, workload: Workload): Explanation | null {
+  if (!['Job', 'CronJob'].includes(workload.object.kind)) return null
+  return explainOtherDenial(workload, ask(cluster, 'pod', workload), 'finishPod')
+}
+
+function explainOtherDenial(
+  workload: Workload,
+  answer: AdmissionAnswer | undefined,
+  request: ControllerRequest,
+): Explanation | null {
+  return explainDenial(workload, requestLabels[request], answer?.otherDenials?.[request])
 }
 
 /** Why admission would deny a claim that is created for the workload's next Pod. */

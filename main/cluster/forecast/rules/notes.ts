@@ -1,19 +1,18 @@
 /** Effects of a change that are worth knowing, but are not failures. */
 
-import { createLink, internKind, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
+import { createLink, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ForecastNote } from '#shared/ipc/index.ts'
 import { type Failure, mainOwner, referencesOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
+import { autoscalerKind } from './autoscalers.ts'
 import { changedObject, hasFieldChanged } from './clusterSide.ts'
 import { findSelected } from './endpoints.ts'
 import { dataOf } from './references.ts'
 import type { Settlement } from './settle.ts'
 import { findLoss } from './traffic.ts'
 import { findController, isServingPod, labelOf } from './workloads.ts'
-
-const autoscalerKind = internKind({ group: 'autoscaling', kind: 'HorizontalPodAutoscaler' })
 
 /** @param temporaryFailures what fails only until the new Pods are ready */
 export function addNotes(settlement: Settlement, temporaryFailures: readonly Failure[]): void {
@@ -64,14 +63,20 @@ function findRestarts({ after, rollouts }: Settlement): readonly ForecastNote[] 
         // A restart would not bring such a Pod back.
         if (
           references.some(
-            ({ keys, isOptional }) => !isOptional && keys?.some(key => !Object.hasOwn(data, key)),
+            ({ keys = [], subPathKeys = [], isOptional }) =>
+              !isOptional &&
+              [...keys, ...subPathKeys.filter(key => Object.hasOwn(oldData, key))].some(
+                key => !Object.hasOwn(data, key),
+              ),
           )
         )
           return []
         const keys = changedKeys.filter(
           key =>
             references.length === 0 ||
-            references.some(item => item.isReadAtStart && (item.keys?.includes(key) ?? true)),
+            references.some(
+              item => item.isReadAtStart && ((item.keys ?? item.subPathKeys)?.includes(key) ?? true),
+            ),
         )
         if (keys.length === 0) return []
         return {
@@ -104,15 +109,20 @@ function findLostClients({ before, after }: Settlement, change: ObjectChange): r
     listAt(object, 'spec', 'ports').map(port => `${at(port, 'port')}/${textAt(port, 'protocol') || 'TCP'}`)
   const kept = new Set(listPorts(change.after))
   const removed = listPorts(change.before).filter(port => !kept.has(port))
-  if (removed.length === 0) return []
-  return [
-    {
-      code: 'interruption',
-      object: toLinkedObject(service),
-      title: `Service ${service.name} stops serving ${formatNameList(removed)}`,
-      detail: 'Clients that still connect there will fail. Gatehouse cannot see every client.',
-    },
-  ]
+  const title =
+    removed.length > 0
+      ? `Service ${service.name} stops serving ${formatNameList(removed)}`
+      : describeLostExposure(service.name, change)
+  const detail = 'Clients that still connect there will fail. Gatehouse cannot see every client.'
+  return title === null ? [] : [{ code: 'interruption', object: toLinkedObject(service), title, detail }]
+}
+
+function describeLostExposure(name: string, { before, after }: ObjectChange): string | null {
+  const oldType = textAt(before, 'spec', 'type')
+  const type = textAt(after, 'spec', 'type')
+  if (type === oldType || type === 'LoadBalancer') return null
+  if (oldType === 'LoadBalancer') return `Service ${name} loses its load balancer`
+  return oldType === 'NodePort' ? `Service ${name} loses its node ports` : null
 }
 
 function findReverts({ after }: Settlement, change: ObjectChange): readonly ForecastNote[] {

@@ -17,11 +17,14 @@ import { isControllerKind, labelOf } from './workloads.ts'
 export interface Outcome {
   readonly type:
     | 'rollout'
+    | 'stall'
+    | 'scaleDown'
     | 'replace'
     | 'run'
     | 'surge'
     | 'restart'
     | 'deploy'
+    | 'finish'
     | 'endpoints'
     | 'route'
     | 'reference'
@@ -62,6 +65,8 @@ const maxFailureTitles = 4
 const titles: readonly (readonly [Outcome['type'], (subject: string, isPlural: boolean) => string])[] = [
   ['endpoints', subject => `${subject} would have no endpoints`],
   ['rollout', subject => `${subject} could not start new Pods`],
+  ['stall', subject => `${subject} could not finish a rollout`],
+  ['scaleDown', subject => `${subject} could not scale down`],
   [
     'replace',
     (subject, isPlural) =>
@@ -71,16 +76,20 @@ const titles: readonly (readonly [Outcome['type'], (subject: string, isPlural: b
   ['surge', subject => `${subject} could not finish a rolling update`],
   ['restart', subject => `${subject} could not restart`],
   ['deploy', subject => `${subject} could not be deployed again`],
+  ['finish', subject => `${subject} could not complete`],
   ['route', subject => `Requests to ${subject} would fail`],
   ['reference', subject => `${subject} would have a broken reference`],
 ]
 const stepOrder: readonly Outcome['type'][] = [
   'rollout',
+  'stall',
+  'scaleDown',
   'replace',
   'run',
   'surge',
   'restart',
   'deploy',
+  'finish',
   'other',
   'endpoints',
   'route',

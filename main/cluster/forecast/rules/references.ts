@@ -6,7 +6,10 @@ import { type Fields, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { areKeysExpected, isExpected } from './expected.ts'
 import { isBuiltInObject } from './removals.ts'
+import { labelOf, type Workload } from './workloads.ts'
 
+/** The token controller adds these to a new Secret. Source: kubernetes, pkg/controller/serviceaccount. */
+const tokenKeys: readonly string[] = ['token', 'ca.crt', 'namespace']
 const mergedData = new WeakMap<KubeObject, Fields>()
 
 /** The values of a ConfigMap or Secret, by key. Cached, because rules call it for each of thousands of keys. */
@@ -34,7 +37,7 @@ export function findMissingReference(
     if (link.kind === pvcKind || isBuiltInObject(link)) continue
     if (cluster.isMissing(link) && !isExpected(cluster, link)) return explainMissing(null, link)
     const object = reference.keys && readData(cluster, link, readsSecrets)
-    const key = object && reference.keys?.find(item => !Object.hasOwn(dataOf(object), item))
+    const key = object && reference.keys?.find(item => !hasKey(object, item))
     if (key !== undefined && !areKeysExpected(cluster, link))
       return explainMissingKey(model, link, key, {
         message: 'Add the key, or correct the reference to it.',
@@ -42,6 +45,47 @@ export function findMissingReference(
       })
   }
   return null
+}
+
+/**
+ * Finds a `subPath` that the plan leaves without a key. Some containers tolerate the empty directory, so one that
+ * already runs with it is not reported.
+ */
+export function findMissingSubPath(
+  cluster: ClusterSide,
+  { resource, object: workload }: Workload,
+  readsSecrets: boolean,
+): Explanation | null {
+  const { model, context, side } = cluster
+  if (side === 'before') return null
+  const change = context.findChange(resource.id)
+  const stored = change === undefined ? workload : change.before
+  const oldReferences = stored === null ? [] : referencesOf(stored)
+  for (const reference of referencesOf(workload)) {
+    if (reference.isOptional || reference.subPathKeys === undefined) continue
+    const link = createLink(model, reference)
+    const dataChange = context.findChange(link.id)
+    const object = (change ?? dataChange) && readData(cluster, link, readsSecrets)
+    if (object === undefined) continue
+    const wasMissing = (key: string): boolean =>
+      !hasKey(dataChange?.before ?? object, key) &&
+      oldReferences.some(old => old.name === link.name && old.subPathKeys?.includes(key))
+    const key = reference.subPathKeys.find(item => !hasKey(object, item) && !wasMissing(item))
+    if (key === undefined || areKeysExpected(cluster, link)) continue
+    const message = 'The subPath mount would be an empty directory instead of a file.'
+    if (stored !== null) return explainMissingKey(model, link, key, { message, since: 0 })
+    context.gaps.add(
+      `${labelOf(resource)} may not start, because ${labelOf(link)} has no key ${key}. ${message}`,
+    )
+  }
+  return null
+}
+
+function hasKey(object: KubeObject, key: string): boolean {
+  return (
+    Object.hasOwn(dataOf(object), key) ||
+    (object.type === 'kubernetes.io/service-account-token' && tokenKeys.includes(key))
+  )
 }
 
 function readData(cluster: ClusterSide, link: Link, readsSecrets: boolean): KubeObject | undefined {

@@ -4,7 +4,7 @@ import type { Risks } from '#shared/ipc/index.ts'
 import { Capacity } from './capacity.ts'
 import { ClusterSide } from './clusterSide.ts'
 import { ForecastContext, type ForecastInput, notPredicted } from './context.ts'
-import { findDeployBlocker } from './nextPod.ts'
+import { findDeployBlocker, findFinishBlocker } from './nextPod.ts'
 import { type Outcome, observedCodes, toBreaks } from './outcomes.ts'
 import { findUnrecoverable } from './recovery.ts'
 import { findReplacementBlocker } from './rollout.ts'
@@ -36,7 +36,15 @@ export function* findWorkloadRisks(
     outcomes.push({ type: 'surge', resource, status: 'No room for a surge Pod', explain: () => replacement })
   if (deploy !== null)
     outcomes.push({ type: 'deploy', resource, status: 'Updates are denied', explain: () => deploy })
+  const finish = checksDeploy ? findFinishBlocker(capacity.cluster, workload) : null
+  if (finish !== null)
+    outcomes.push({ type: 'finish', resource, status: 'Pods keep their finalizer', explain: () => finish })
   return outcomes
+}
+
+/** Whether a risk keeps new Pods from starting. */
+export function blocksPods({ type }: Outcome): boolean {
+  return type !== 'deploy' && type !== 'finish'
 }
 
 export function* forecastRisks(input: ForecastInput): Steps<Omit<Risks, 'complete'>> {
@@ -49,7 +57,7 @@ export function* forecastRisks(input: ForecastInput): Steps<Omit<Risks, 'complet
     for (const outcome of yield* findWorkloadRisks(capacity, resource.id)) {
       const cause = diagnosis.causeOf(resource)
       const isListed =
-        outcome.type !== 'deploy' &&
+        blocksPods(outcome) &&
         cause !== null &&
         (isUnhealthy(resource)
           ? !observedCodes.has(cause.code)

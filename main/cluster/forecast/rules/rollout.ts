@@ -100,7 +100,7 @@ export function* findReplacementBlocker(
     for (const pod of listOwnedPods(cluster.model, resource)) fork.stopped.add(pod)
   if (strategy.desired === 0) return workload.pods.some(isServingPod) ? explainNoNodes(workload) : null
   // A Deployment with Pods has a ReplicaSet that replaces them. `findDeployBlocker` reports its next rollout.
-  const denial = workload.pods.length === 0 ? next.rolloutBlocker : null
+  const denial = workload.pods.length === 0 ? next.explainDenied('createReplicaSet') : null
   return yield* finishRollout(
     fork,
     withBlocker(

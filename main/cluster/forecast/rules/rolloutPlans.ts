@@ -35,7 +35,7 @@ export function* planRollouts(
         ? rollout
         : {
             ...rollout,
-            halt: findHalt(before, planned, old, rollout),
+            halt: rollout.halt ?? findHalt(before, planned, old, rollout),
             runtimeLabels: listRuntimeLabels(before, old, rollout),
           },
     )
@@ -93,13 +93,24 @@ function planRollout(
   const outdated = strategy.members.filter(
     pod => isEvicted(pod) || (isNewRevision && strategy.isUpdated(pod)),
   )
+  const rollout = withAdmissionHalt({ workload, next, strategy, outdated }, isNewRevision)
   // A PodDisruptionBudget lets the next Pod go once the previous one is replaced.
-  if (!isNewRevision)
-    return { workload, next, outdated, strategy: { ...strategy, maxSurge: 0, maxUnavailable: 1 } }
+  if (!isNewRevision) return { ...rollout, strategy: { ...rollout.strategy, maxSurge: 0, maxUnavailable: 1 } }
   return withBlocker(
-    { workload, next, strategy, outdated },
-    next.rolloutBlocker ?? findRevisionBlocker(new Capacity(planned), workload, next),
+    rollout,
+    next.explainDenied('createReplicaSet') ?? findRevisionBlocker(new Capacity(planned), workload, next),
   )
+}
+
+/** The old Pods stay if the controller may not resize their ReplicaSet or delete them. Evictions need neither. */
+function withAdmissionHalt(rollout: Rollout, isNewRevision: boolean): Rollout {
+  const { next, strategy, outdated } = rollout
+  const replacesPods = isNewRevision && outdated.length > 0
+  const deletesPods = replacesPods || strategy.surplus.length > 0
+  const halt =
+    next.explainDenied(replacesPods ? 'retireReplicaSet' : 'resizeReplicaSet') ??
+    (deletesPods ? next.explainDenied('deletePod') : null)
+  return halt === null ? rollout : { ...rollout, halt, strategy: { ...strategy, surplus: [] } }
 }
 
 function startsRevision(before: KubeObject, after: KubeObject): boolean {

@@ -2,7 +2,7 @@
 
 import { createExplanation, explainService } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, isRoute } from '#main/cluster/model/index.ts'
-import { namespaceOf, routeKinds } from '#shared/kinds/index.ts'
+import { namespaceOf, podPorts, routeKinds } from '#shared/kinds/index.ts'
 import { at, listAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
@@ -12,10 +12,12 @@ import {
   findPublishedPods,
   findSelected,
   type PortEndpoints,
+  resolveTarget,
   selectorOfService,
 } from './endpoints.ts'
 import type { Outcome } from './outcomes.ts'
 import type { Settlement } from './settle.ts'
+import { findController, labelOf } from './workloads.ts'
 
 /** Gateway API routes can refer to Services in other namespaces. */
 export function findRoutes(
@@ -130,4 +132,28 @@ export function findFrozenServices({ before, after, services, changes }: Settlem
     })
     return { type: 'other', resource, status: 'No selector', explain: () => explanation }
   })
+}
+
+/** Gaps for the workloads that a Service newly selects, and that lack a port which its other Pods declare. */
+export function describeStrayBackends({ before, after, services }: Settlement): readonly string[] {
+  const workloadOf = (cluster: ClusterSide, pod: GraphResource): GraphResource =>
+    findController(cluster, pod) ?? pod
+  return services.flatMap(service =>
+    findEndpoints(after, service).flatMap(({ port, pods }) => {
+      const declaresTarget = (pod: GraphResource): boolean =>
+        podPorts(pod.pod?.spec).some(({ number }) => number === resolveTarget(port, pod))
+      const others = pods.filter(pod => !declaresTarget(pod))
+      if (others.length === 0 || others.length === pods.length) return []
+      const old = before.model.graph.get(service.id)
+      const known = new Set(
+        (old ? findPublishedPods(before, old) : []).map(pod => workloadOf(before, pod).id),
+      )
+      return [...new Set(others.map(pod => workloadOf(after, pod)))]
+        .filter(({ id }) => !known.has(id))
+        .map(
+          workload =>
+            `Service ${service.name} would also send traffic to ${labelOf(workload)}. Could not check whether its Pods listen on port ${at(port, 'targetPort') || at(port, 'port')}, which they do not declare.`,
+        )
+    }),
+  )
 }

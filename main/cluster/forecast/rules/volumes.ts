@@ -4,7 +4,7 @@ import {
   explainMissing,
   toUnlinkedObject,
 } from '#main/cluster/diagnosis/index.ts'
-import { createLink, type Link, linkByName, nodeNameOf, podKind, pvcKind } from '#main/cluster/model/index.ts'
+import { createLink, type Link, linkByName, podKind, pvcKind } from '#main/cluster/model/index.ts'
 import { kinds, namespaceOf, referencesOf, selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
@@ -18,10 +18,11 @@ import {
 } from '#shared/kube/index.ts'
 import { findNode, selectNodeByName } from '#shared/scheduling/index.ts'
 import type { Capacity } from './capacity.ts'
+import { hasFieldChanged } from './clusterSide.ts'
 import { isExpected } from './expected.ts'
 import { explainPodDenial, findClaimDenial } from './nextPod.ts'
 import { findQuotaDenial } from './quotas.ts'
-import { isActivePod, isServingPod, type Workload } from './workloads.ts'
+import { isActivePod, isServingPod, labelOf, outlineOf, type Workload } from './workloads.ts'
 
 interface PodVolumes {
   /** The volumes that the Pod's claims are already bound to. */
@@ -76,13 +77,20 @@ export class ClaimChecker {
     const { cluster, stopped } = capacity
     const driverName = textAt(volume, 'spec', 'csi', 'driver')
     if (driverName === '' || listAt(volume, 'spec', 'accessModes').join() !== 'ReadWriteOnce') return null
-    const user = cluster.model
-      .findReferrers(link, podKind)
-      .resources.find(item => isServingPod(item) && !stopped.has(item))
-    if (user === undefined) return null
-    const pinned = { ...volume, spec: { nodeAffinity: { required: selectNodeByName(nodeNameOf(user)) } } }
-    if (findNode(pod, [pinned], capacity).node !== null || findNode(pod, [volume], capacity).node === null)
-      return null
+    const user = [
+      ...cluster.model
+        .findReferrers(link, podKind)
+        .resources.filter(item => isServingPod(item) && !stopped.has(item))
+        .map(outlineOf),
+      ...this.#findStartedUsers(link),
+    ][0]
+    const node = textAt(user, 'spec', 'nodeName')
+    if (user === undefined || node === '') return null
+    const fits = (operator: 'In' | 'NotIn'): boolean => {
+      const limited = { ...volume, spec: { nodeAffinity: { required: selectNodeByName(node, operator) } } }
+      return findNode(pod, [volume, limited], capacity).node !== null
+    }
+    if (!fits('NotIn')) return null
     if (
       at(
         cluster.objects({ group: 'storage.k8s.io', kind: 'CSIDriver' }, '').get(driverName),
@@ -91,14 +99,29 @@ export class ClaimChecker {
       ) === false
     )
       return null
-    return createExplanation('volume', cluster.find(link) ?? toUnlinkedObject(link), {
-      title: `PVC ${link.name} cannot be attached to a second node`,
-      detail: `Pod ${user.name} uses the ReadWriteOnce volume, and the new Pod does not fit on its node. Use the Recreate strategy.`,
-    })
+    if (!fits('In'))
+      return createExplanation('volume', cluster.find(link) ?? toUnlinkedObject(link), {
+        title: `PVC ${link.name} cannot be attached to a second node`,
+        detail: `Pod ${user.metadata.name} uses the ReadWriteOnce volume, and the new Pod does not fit on its node. Use the Recreate strategy.`,
+      })
+    const { resource } = this.#workload
+    const change = cluster.side === 'after' && cluster.context.findChange(resource.id)
+    if (change && hasFieldChanged(change, 'spec'))
+      cluster.context.gaps.add(
+        `New Pods of ${labelOf(resource)} start only if the scheduler happens to choose the node that has the ReadWriteOnce PVC ${link.name}. Use one replica and the Recreate strategy.`,
+      )
+    return null
+  }
+
+  #findStartedUsers(link: Link): readonly KubeObject[] {
+    const { cluster, started } = this.#capacity
+    return started.filter(pod =>
+      referencesOf(pod).some(item => createLink(cluster.model, item).id === link.id),
+    )
   }
 
   #checkStored(link: Link, claim: KubeObject): Explanation | null {
-    const { cluster, stopped, started } = this.#capacity
+    const { cluster, stopped } = this.#capacity
     const explain = (title: string): Explanation =>
       createExplanation('volume', cluster.find(link) ?? toUnlinkedObject(link), { title })
     if (claim.metadata.deletionTimestamp !== undefined) return explain(`PVC ${link.name} is being deleted`)
@@ -106,7 +129,7 @@ export class ClaimChecker {
       cluster.model
         .findReferrers(link, podKind)
         .resources.some(pod => isActivePod(pod) && !stopped.has(pod)) ||
-      started.some(pod => referencesOf(pod).some(item => createLink(cluster.model, item).id === link.id))
+      this.#findStartedUsers(link).length > 0
     if (listAt(claim, 'spec', 'accessModes').includes('ReadWriteOncePod') && isInUse())
       return explain(`PVC ${link.name} is ReadWriteOncePod, and another Pod uses it`)
     return textAt(claim, 'spec', 'volumeName') === '' ? this.#checkBinding(link, claim) : null

@@ -98,11 +98,11 @@ export function listOwnedPods({ graph }: ClusterModel, { id }: GraphResource): r
 export function listAddedItems(
   { context, side }: ClusterSide,
   { id }: GraphResource,
-  field: string,
+  ...path: readonly string[]
 ): readonly unknown[] {
   const { before, after } = (side === 'after' && context.findChange(id)) || {}
-  const oldItems = before ? listAt(podSpecOf(before), field) : []
+  const oldItems = before ? listAt(podSpecOf(before), ...path) : []
   return after
-    ? listAt(podSpecOf(after), field).filter(item => !oldItems.some(old => isEqual(old, item)))
+    ? listAt(podSpecOf(after), ...path).filter(item => !oldItems.some(old => isEqual(old, item)))
     : []
 }

@@ -4,6 +4,7 @@ import { namespaceOf, podSpecOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { Side } from './admission.ts'
+import { findScalings } from './autoscalers.ts'
 import { findHeldEvictions, type HeldEviction } from './budgets.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
 import { findReachedWorkloads } from './reach.ts'
@@ -46,13 +47,15 @@ export function* applyWrites(
     ...evictions.filter(change => !held.has(idOf(change))),
     ...[...cascade.keys()].map(toDeletion),
   ]
-  const planned = written.with(removals)
+  const scalings = findScalings(written, writes)
+  const planned = written.with([...scalings.map(([change]) => change), ...removals])
 
   const origins = new Map<string, ObjectChange[]>()
   const workloadIds = new Set<string>()
   const operatorPods: KubeObject[] = []
   const causes = [
     ...given.map(change => [change, change] as const),
+    ...scalings,
     ...[...cascade].map(([resource, change]) => [toDeletion(resource), change] as const),
   ]
   for (const [change, origin] of causes) {

@@ -3,7 +3,7 @@ import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { findUnknownMutators } from '#shared/admission/trace/possibleDenial.ts'
 import type { TraceRunOptions } from '#shared/admission/trace/traceRun.ts'
 import { createPodRequest, getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
-import type { ClusterState, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import type { ClusterState, Operation, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import {
   at,
   fieldsOf,
@@ -20,9 +20,10 @@ import { objectKey } from '../trace/keys.ts'
 import { type AssumedTrace, findSameWebhook, traceAssumed } from './assumedTrace.ts'
 import { type ClusterSides, describeUnappliedMutations } from './clusterSides.ts'
 import { applyInjection } from './injection.ts'
+import { listLaterRequests } from './laterRequests.ts'
 import type { WorkerAnswer, WorkerQuestion } from './messages.ts'
-import { createDeployRequest, createOwnerRequest, createRequest, createScaleDownRequest } from './requests.ts'
-import { getStepObject, getVerdict, type Verdict } from './verdict.ts'
+import { createDeployRequest, createOwnerRequest, createRequest } from './requests.ts'
+import { type CheckedTrace, getStepObject, getVerdict, type Verdict } from './verdict.ts'
 import { createUnknownAnswer, isRolledOut } from './workloads.ts'
 
 interface JobContext {
@@ -37,9 +38,9 @@ interface Context extends JobContext, WorkerQuestion {
   readonly stored: KubeObject
 }
 
-interface CheckedTrace extends AssumedTrace {
-  /** The names of the `mutators` whose changes no stored object shows. */
-  readonly unseen: readonly string[]
+const operationNouns: Readonly<Partial<Record<Operation, string>>> = {
+  UPDATE: ' update',
+  DELETE: ' deletion',
 }
 
 export function answerQuestion(question: WorkerQuestion, job: JobContext): WorkerAnswer {
@@ -69,10 +70,7 @@ function answerPod(context: Context): WorkerAnswer {
     return { answer: createUnknownAnswer(workload, 'It has no Pod template.'), usesSample: false }
   const pod = traceNextPod(request, context)
   const traces = owner === null ? [pod] : [owner, pod]
-  const verdict =
-    owner && workload.kind === 'Deployment'
-      ? getDeploymentVerdict(owner, pod, context)
-      : combineVerdicts(traces, context)
+  const verdict = getPodVerdict(owner, pod, context)
   const answer: AdmissionAnswer = {
     ...verdict,
     gaps: [...verdict.gaps, ...describeUnappliedMutations(context.plan)],
@@ -86,32 +84,51 @@ function answerPod(context: Context): WorkerAnswer {
   return { answer, usesSample: traces.some(({ mutators }) => mutators.length > 0) }
 }
 
-function getDeploymentVerdict(
-  owner: CheckedTrace,
+function getPodVerdict(
+  owner: CheckedTrace | null,
   pod: CheckedTrace,
   context: Context,
-): Verdict & Pick<AdmissionAnswer, 'replicaSetDenial'> {
-  const { stored, workload, sample } = context
-  // During a rollout, the template of the old ReplicaSet is not known.
-  const scaleDown = createScaleDownRequest(isRolledOut(stored) ? stored : workload)
-  const updates = scaleDown === null ? [] : [traceWorkload(scaleDown, getCreationTime(sample), context)]
-  const rollout = combineVerdicts([owner, ...updates], context)
-  const { denial, deniedBy, gaps } = combineVerdicts([pod], context)
+): Verdict & Pick<AdmissionAnswer, 'otherDenials'> {
+  const { cluster, sides, options, stored, workload, sample } = context
+  const creation = combineVerdicts(owner === null ? [pod] : [owner, pod], context)
+  // An existing ReplicaSet replaces its Pods even if a new one is denied.
+  const replicaSet = workload.kind === 'Deployment' ? owner : null
+  const { denial, deniedBy } = replicaSet === null ? creation : combineVerdicts([pod], context)
+  const getOldPod = (): KubeObject | null => {
+    const request = createPodRequest(objectOf(stored), pod.request.namespace)
+    const mutationOptions = { ...options, isMutationOnly: true }
+    return request && toNamedPod(traceAssumed(request, sides.before, mutationOptions).object)
+  }
+  const nextPod = denial === null ? toNamedPod(pod.object) : null
+  const later = listLaterRequests({ cluster, workload, stored, pod: nextPod, getOldPod }).map(
+    ([name, request]) => {
+      const trace = traceWorkload(request, getCreationTime(sample), context)
+      // These requests contain the predicted Pod, which lacks what unseen webhooks add.
+      return [name, request.kind.kind === 'Pod' ? { ...trace, unseenOnCreate: pod.unseen } : trace] as const
+    },
+  )
+  const verdicts = [
+    ...(replicaSet === null ? [] : [['createReplicaSet', replicaSet] as const]),
+    ...later,
+  ].map(([name, trace]) => [name, combineVerdicts([trace], context)] as const)
   return {
     denial,
     deniedBy,
-    gaps: [...new Set([...rollout.gaps, ...gaps])],
-    webhooks: combineVerdicts([owner, pod], context).webhooks,
-    ...(rollout.denial !== null && {
-      replicaSetDenial: { denial: rollout.denial, deniedBy: rollout.deniedBy },
-    }),
+    gaps: [...new Set([...creation.gaps, ...verdicts.flatMap(([, { gaps }]) => gaps)])],
+    webhooks: creation.webhooks,
+    otherDenials: Object.fromEntries(
+      verdicts
+        .filter(([, verdict]) => verdict.denial !== null)
+        .map(([name, verdict]) => [name, { denial: verdict.denial, deniedBy: verdict.deniedBy }]),
+    ),
   }
 }
 
 function combineVerdicts(traces: readonly CheckedTrace[], { cluster, workload, type }: Context): Verdict {
   const verdicts = traces.map(trace => {
     const label = `${workload.kind} ${objectKey(workload)}`
-    const next = type === 'deploy' ? 'update' : trace.request.kind.kind
+    const { operation, kind } = trace.request
+    const next = type === 'deploy' ? 'update' : `${kind.kind}${operationNouns[operation] ?? ''}`
     const subject = type === 'claim' ? label : `the next ${next} of ${label}`
     return getVerdict({ ...trace, cluster, subject })
   })

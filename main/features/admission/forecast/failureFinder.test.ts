@@ -74,13 +74,21 @@ function setUp(
     getFailingWebhooks: () => failing,
     getCrdSummaries: () => [],
   })
+  const findPlanned = () => runSteps(finder.find(current, withOverlay(current, overlay), 'after'))
   return {
-    before: () => runSteps(finder.find(current, current)),
-    after: () => runSteps(finder.find(current, withOverlay(current, overlay))),
+    before: () => runSteps(finder.find(current, current, 'before')).failures,
+    after: () => findPlanned().failures,
+    gaps: () => findPlanned().gaps,
   }
 }
 
 const secret = createObject('v1', 'Secret', 'tls', { data: { 'tls.crt': 'eA==' } }, { namespace: 'acme' })
+const servingSecret = (issuer: string, dnsName = 'hook.acme.svc', days = 30): KubeObject => {
+  const notAfter = empty.now + days * 86_400_000
+  const pem = createCertificate({ name: 'hook', issuer, dnsNames: [dnsName], notBefore: 0, notAfter })
+  return { ...secret, data: { 'tls.crt': base64(pem) } }
+}
+const certificate = createObject('cert-manager.io/v1', 'Certificate', 'tls', {}, { namespace: 'acme' })
 const withInjector = (object: KubeObject): KubeObject => ({
   ...object,
   metadata: { ...object.metadata, annotations: { 'cert-manager.io/inject-ca-from': 'acme/tls' } },
@@ -100,9 +108,14 @@ for (const [errorKey, create] of Object.entries({
       'no CA': [create({ caBundle: '' })],
       'an invalid CA': [create({ caBundle: 'eA==' })],
       'another CA': [create(otherCa)],
+      'an injector without its Certificate': [withInjector(create({ caBundle: '' }))],
+      'a certificate from another CA': [servingSecret('second')],
+      'a certificate for another name': [servingSecret('first', 'other.acme.svc')],
+      'an expired certificate': [servingSecret('first', undefined, -1)],
+      'another CA and a certificate from a third': [create(otherCa), servingSecret('third')],
     }),
   )(`${errorKey} fails with %s`, (_, applied) => {
-    const { before, after } = setUp([create()], applied)
+    const { before, after } = setUp([create(), servingSecret('first')], applied)
     expect(before()).toEqual([])
     expect(after()).toMatchObject([{ errorKey, effect: 'blocked' }])
   })
@@ -111,11 +124,24 @@ for (const [errorKey, create] of Object.entries({
     Object.entries({
       'an added CA': [create({ caBundle: base64(createCa('second') + createCa('first')) })],
       'a renewed CA that expires soon': [create({ caBundle: base64(createCa('first', 2)) })],
-      'another CA and a new Secret': [create(otherCa), secret],
-      'no CA and an injector': [withInjector(create({ caBundle: '' }))],
+      'a renewed certificate': [servingSecret('first', undefined, 90)],
+      'another CA and its certificate': [create(otherCa), servingSecret('second')],
+      'no CA and an injector': [withInjector(create({ caBundle: '' })), certificate],
     }),
   )(`${errorKey} works with %s`, (_, applied) => {
-    expect(setUp([create()], applied).after()).toEqual([])
+    const { after, gaps } = setUp([create(), servingSecret('first')], applied)
+    expect([...after(), ...gaps()]).toEqual([])
+  })
+
+  it.each(
+    Object.entries({
+      'a certificate that cannot be read': secret,
+      'new Pods': createDeployment({ namespace: 'acme' }),
+    }),
+  )(`${errorKey} is unknown with another CA and %s`, (_, applied) => {
+    const { after, gaps } = setUp([create()], [create(otherCa), applied])
+    expect(after()).toEqual([])
+    expect(gaps()).toEqual([expect.stringContaining('hook.acme.svc')])
   })
 
   it(`${errorKey} gets its CA from a controller that is installed with it`, () => {

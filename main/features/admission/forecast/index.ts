@@ -40,11 +40,11 @@ export function createAdmissionSessions(deps: Omit<AuditDependencies, 'contexts'
     })
     return {
       admit: question => answers.admit(question),
-      *findFailures(current, planned) {
+      *findFailures(current, planned, side) {
         const { completedCount } = expressions
-        const failures = yield* finder.find(current.sources, planned.sources)
+        const found = yield* finder.find(current.sources, planned.sources, side)
         isWaiting ||= expressions.pendingCount > 0 || expressions.completedCount !== completedCount
-        return failures
+        return found
       },
       sync() {
         const isFinal = answers.sync() && !isWaiting

@@ -1,12 +1,12 @@
 /** The failures of conversion webhooks and aggregated APIs. */
 
+import type { FoundFailures } from '#main/cluster/forecast/index.ts'
 import type { Sources } from '#main/cluster/live/index.ts'
 import { toServiceSources } from '#main/cluster/model/index.ts'
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import { resolveCallPath } from '#shared/admission/inventory/callPath.ts'
 import { readClientConfig } from '#shared/admission/model/webhooks.ts'
 import type { Steps } from '#shared/async/index.ts'
-import type { Failure } from '#shared/kinds/index.ts'
 import {
   at,
   fieldsOf,
@@ -24,9 +24,10 @@ import {
 import { buildCheckInput, type FindingDraft } from '#shared/policy/findings/checkInput.ts'
 import { checkBackends } from '#shared/policy/findings/checks/backends.ts'
 import { toFindingDraft } from '#shared/policy/findings/checks/entries.ts'
+import { isBundleInjected, type TlsTarget } from './caInjection.ts'
 import { createEmptySources, type FailureOptions, toFailures } from './failureChecks.ts'
 import type { SourcePair } from './readCache.ts'
-import { checkTrust, isBundleInjected, type TlsTarget } from './trust.ts'
+import { checkTrust, describeUnverifiedTrust } from './trust.ts'
 
 export type CrdPair = Readonly<Record<keyof SourcePair, readonly KubeObject[]>>
 
@@ -42,11 +43,11 @@ export function* checkPlannedBackends(
   sources: SourcePair,
   options: FailureOptions,
   crds: CrdPair,
-): Steps<readonly Failure[]> {
+): Steps<FoundFailures> {
   const { current, planned } = sources
   const before = indexTargets([...crds.current, ...readApiServices(current)])
   const after = indexTargets([...crds.planned, ...readApiServices(planned)])
-  const context = { current: before, changes: options.overlay.changes, now: planned.now }
+  const context = { current: before, changes: options.overlay.changes, planned }
   const input = yield* buildCheckInput({
     ...createEmptySources(planned, options),
     crds: toList(crds.planned),
@@ -61,9 +62,12 @@ export function* checkPlannedBackends(
     const stored = before.get(target.id)
     return stored !== undefined && isEqual(getRoute(stored, current), getRoute(target, planned))
   })
-  const untrusted = [...after.values()].flatMap(target => {
+  const verified = [...after.values()].filter(
+    ({ object }) => at(object, 'spec', 'insecureSkipTLSVerify') !== true,
+  )
+  const untrusted = verified.flatMap(target => {
     const stored = before.get(target.id)
-    const error = at(target.object, 'spec', 'insecureSkipTLSVerify') !== true && checkTrust(target, context)
+    const error = checkTrust(target, context)
     if (!error || !stored || resolveCallPath(stored, toServiceSources(current)).service?.state === 'missing')
       return []
     if (stored.object.kind === 'APIService' && !hasCondition(stored.object, 'Available')) return []
@@ -75,7 +79,10 @@ export function* checkPlannedBackends(
       object => !crds.planned.some(crd => textAt(crd, 'spec', 'group') === textAt(object, 'spec', 'group')),
     )
   const failures = toFailures([...drafts, ...untrusted, ...detached.map(toDetachedDraft)], input)
-  return [...Map.groupBy(failures, ({ id }) => id).values()].flatMap(same => same.slice(0, 1))
+  return {
+    failures: [...Map.groupBy(failures, ({ id }) => id).values()].flatMap(same => same.slice(0, 1)),
+    gaps: verified.flatMap(target => describeUnverifiedTrust(target, context) ?? []),
+  }
 }
 
 const idOf = ({ kind, metadata }: KubeObject): string => `${kind}/${metadata.name}`

@@ -1,3 +1,4 @@
+import type { FoundFailures } from '#main/cluster/forecast/index.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { getCallIdentifiers, getWebhookHealth } from '#shared/admission/health/health.ts'
 import { resolveCallPath } from '#shared/admission/inventory/callPath.ts'
@@ -9,15 +10,15 @@ import {
 import type { WebhookInputs } from '#shared/admission/inventory/webhookInventory.ts'
 import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { getOrCreate, mapSteps, type Steps } from '#shared/async/index.ts'
-import type { Failure } from '#shared/kinds/index.ts'
 import { isEqual, itemsOf, type KubeObject } from '#shared/kube/index.ts'
 import { buildCheckInput } from '#shared/policy/findings/checkInput.ts'
 import { checkWebhookEntries } from '#shared/policy/findings/checks/entries.ts'
 import type { FailingWebhooks } from '../findings/failingWebhooks.ts'
 import { readWebhookInputs } from '../webhooks.ts'
+import { findStored, isBundleInjected, type TlsTarget, type TrustContext } from './caInjection.ts'
 import { createEmptySources, type FailureOptions, filterList, toFailures } from './failureChecks.ts'
 import type { SourcePair } from './readCache.ts'
-import { checkTrust, findStored, isBundleInjected, type TlsTarget, type TrustContext } from './trust.ts'
+import { checkTrust, describeUnverifiedTrust } from './trust.ts'
 
 type Target = Webhook & TlsTarget
 
@@ -44,7 +45,7 @@ export function* checkPlannedWebhooks(
   { current, planned }: SourcePair,
   options: FailureOptions,
   failing: FailingWebhooks,
-): Steps<readonly Failure[]> {
+): Steps<FoundFailures> {
   const before = readWebhookInputs(current, options.decodeCaBundle)
   const after = readWebhookInputs(planned, options.decodeCaBundle)
   const targets = new Map(listTargets(before).map(target => [target.id, target]))
@@ -54,7 +55,7 @@ export function* checkPlannedWebhooks(
     failing,
     current: targets,
     changes: options.overlay.changes,
-    now: planned.now,
+    planned,
   }
   const errors = new Map(
     yield* mapSteps(listTargets(after), target => [target.id, findCallErrors(target, context)] as const),
@@ -77,16 +78,19 @@ export function* checkPlannedWebhooks(
   }))
   const health = yield* mapSteps(webhooks, entry => getWebhookHealth(entry, [], base.sources))
   const input = { ...base, health, webhooks: { ...base.webhooks, webhooks } }
-  return toFailures(checkWebhookEntries(input), input)
+  return {
+    failures: toFailures(checkWebhookEntries(input), input),
+    gaps: listTargets(after).flatMap(target => describeUnverifiedTrust(target, context) ?? []),
+  }
 }
 
 function findCallErrors(target: Target, context: Context): readonly EntryFinding[] {
-  const { after, now } = context
+  const { after, planned } = context
   const bundle = target.caBundle === '' ? null : after.decodeCaBundle(target.caBundle)
   const isManifest = after.servedApis.mayLackCrds === true && target.isManifest
   const errors = [
     ...checkCallPath(target, resolveCallPath(target, after)),
-    ...(isBundleInjected(target, context) ? [] : checkCaBundle(target, bundle, now, isManifest)),
+    ...(isBundleInjected(target, context) ? [] : checkCaBundle(target, bundle, planned.now, isManifest)),
     ...checkReviewVersions(target),
   ].filter(({ failure }) => failure !== undefined)
   const error = errors.length === 0 && compareWithCurrent(target, context)

@@ -1,6 +1,8 @@
-/** The requests that precede a workload's next Pod. */
+/** The requests that deployers and the control plane make for a workload. */
 
+import { jobTrackingFinalizer } from '#shared/admission/trace/workloadPod.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
+import { finalizersOf } from '#shared/kinds/index.ts'
 import {
   at,
   type Fields,
@@ -10,12 +12,14 @@ import {
   objectOf,
   parseApiVersion,
   scaleCount,
+  withImplicitGroups,
 } from '#shared/kube/index.ts'
 import { createAuditRequest } from '#shared/policy/audit/auditor.ts'
 import { createPodOwner } from '#shared/policy/audit/nextPod.ts'
 import { getLikelyRequester } from '#shared/policy/audit/requester.ts'
 
 const restartableKinds: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet']
+const placeholderNode = 'xxxxx'
 const hashLabel: Fields = { 'pod-template-hash': 'xxxxxxxxxx' }
 
 export function createRequest(object: KubeObject, operation: 'CREATE' | 'UPDATE'): TraceRequest {
@@ -71,11 +75,58 @@ function getCurrentReplicas(deployment: KubeObject): number {
   return numberAt(deployment, 'status', 'replicas') ?? 0
 }
 
-/** Scales a Deployment's current ReplicaSet to zero, which ends a rollout. Null if it has no Pods. */
-export function createScaleDownRequest(deployment: KubeObject): TraceRequest | null {
+/** Changes the size of a Deployment's current ReplicaSet. Null if it already has that size. */
+export function createResizeRequest(deployment: KubeObject, target: number): TraceRequest | null {
   const replicas = getCurrentReplicas(deployment)
-  const creation = replicas === 0 ? null : createOwnerRequest(deployment)
+  const creation = replicas === target ? null : createOwnerRequest(deployment)
   if (creation === null) return null
   const scaleTo = (count: number): Fields => addAt(creation.object, ['spec'], { replicas: count })
-  return { ...createRequest(scaleTo(replicas) as KubeObject, 'UPDATE'), object: objectOf(scaleTo(0)) }
+  return { ...createRequest(scaleTo(replicas) as KubeObject, 'UPDATE'), object: objectOf(scaleTo(target)) }
+}
+
+/** The scheduler assigns the Pod to a node. */
+export function createBindingRequest({ metadata: { name, namespace } }: KubeObject): TraceRequest {
+  const target = { kind: 'Node', name: placeholderNode }
+  const binding = {
+    apiVersion: 'v1',
+    kind: 'Binding',
+    metadata: { name, ...(namespace && { namespace }) },
+    target,
+  }
+  return {
+    ...createRequest(binding, 'CREATE'),
+    resource: { group: '', version: 'v1', resource: 'pods' },
+    subresource: 'binding',
+    user: withImplicitGroups('system:kube-scheduler'),
+  }
+}
+
+function toStoredPod(pod: KubeObject, phase: 'Running' | 'Succeeded'): KubeObject {
+  return { ...pod, spec: { nodeName: placeholderNode, ...fieldsOf(pod.spec) }, status: { phase } }
+}
+
+/** The Pod's controller deletes it. */
+export function createDeletionRequest(pod: KubeObject): TraceRequest {
+  return {
+    ...createRequest(toStoredPod(pod, 'Running'), 'UPDATE'),
+    operation: 'DELETE',
+    verb: 'delete',
+    object: null,
+    options: { kind: 'DeleteOptions', apiVersion: 'meta.k8s.io/v1' },
+  }
+}
+
+/** A Job counts a Pod only after it has removed this finalizer. Source: kubernetes, pkg/controller/job. */
+export function createFinishRequest(pod: KubeObject): TraceRequest {
+  const finished = toStoredPod(pod, 'Succeeded')
+  const { finalizers: _finalizers, ...metadata } = finished.metadata
+  const finalizers = finalizersOf(pod).filter(name => name !== jobTrackingFinalizer)
+  return {
+    ...createRequest(finished, 'UPDATE'),
+    verb: 'patch',
+    object: objectOf({
+      ...finished,
+      metadata: { ...metadata, ...(finalizers.length > 0 && { finalizers }) },
+    }),
+  }
 }

@@ -1,80 +1,51 @@
-/** Whether the API server still trusts a backend after a plan. The serving certificate itself is not read. */
+/** Whether the API server still trusts a backend after a plan. Only planned serving certificates are read. */
 
+import type { X509Certificate } from 'node:crypto'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
-import { findCaInjector, getWebhookUrl, serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
-import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
-import { at, fieldsOf, isEqual, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { findCaInjector, getWebhookUrl } from '#shared/admission/model/webhooks.ts'
+import { at, fieldsOf, isEqual, type KubeObject, stringOf } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { readPem } from '../bundle.ts'
-
-/** An admission webhook, a conversion webhook or an aggregated API server. */
-export interface TlsTarget extends Pick<Webhook, 'client' | 'caBundle'> {
-  /** The same before and after a plan. */
-  readonly id: string
-  /** The webhook configuration, CRD or APIService. */
-  readonly object: KubeObject
-}
-
-export interface TrustContext {
-  readonly current: ReadonlyMap<string, TlsTarget>
-  readonly changes: readonly ObjectChange[]
-  /** Milliseconds since the epoch. */
-  readonly now: number
-}
-
-/** These field managers write once, so they do not restore a CA bundle. */
-const oneTimeManagerPattern =
-  /^(kubectl|gatehouse|helm|kustomize|argocd|terraform|before-first-apply)|certgen/i
+import {
+  findStored,
+  getChangesNear,
+  getInjection,
+  hasBundleController,
+  isBundleInjected,
+  startsPods,
+  type TlsTarget,
+  type TrustContext,
+} from './caInjection.ts'
 
 const certificateKeyPattern = /crt|cer|pem|tls|p12|pfx|jks|keystore/i
 
-/** Whether the plan's `caBundle` is only a placeholder, which a controller or an installation Job replaces. */
-export function isBundleInjected(target: TlsTarget, context: TrustContext): boolean {
-  const before = findStored(target, context.current)
-  if (before?.caBundle === target.caBundle) return false
-  if (findCaInjector(target.object) !== '') return true
-  // An injector stops when its annotation is removed.
-  if (before && findCaInjector(before.object) === '' && hasBundleController(before.object)) return true
-  // If no existing workload has written the bundle so far, a restart will not make it do so.
-  const knowsWriters = listAt(before?.object, 'metadata', 'managedFields').length > 0
-  return getChangesNear(target, context).some(
-    change => startsPods(change) && (change.before === null || !knowsWriters),
+/** Finds a change after which the serving certificate does not fit the CA bundle or the Service name. */
+export function checkTrust(target: TlsTarget, context: TrustContext): EntryFinding | null {
+  return (
+    checkPlannedCertificate(target, context) ??
+    (mayGetNewCertificate(target, context) ? null : checkCurrentCertificate(target, context))
   )
 }
 
-/** The target before the plan. A renamed webhook is recognized by its address. */
-export function findStored<Target extends TlsTarget>(
-  target: TlsTarget,
-  current: ReadonlyMap<string, Target>,
-): Target | undefined {
-  const { kind, metadata } = target.object
-  const isRenamed = (other: Target): boolean =>
-    other.object.kind === kind &&
-    other.object.metadata.name === metadata.name &&
-    getWebhookUrl(other) === getWebhookUrl(target)
-  return current.get(target.id) ?? current.values().find(isRenamed)
+/** Returns a gap if the target needs a new serving certificate, and the plan may provide one that cannot be read. */
+export function describeUnverifiedTrust(target: TlsTarget, context: TrustContext): string | null {
+  const isInDoubt = checkCurrentCertificate(target, context) !== null || awaitsBundle(target, context)
+  if (!isInDoubt || checkTrust(target, context) !== null) return null
+  if (getChangesNear(target, context).some(({ after }) => hasCertificateFor(after, target, context)))
+    return null
+  return `Could not check whether ${hostOf(target)} will serve a certificate that ${target.object.kind} ${target.object.metadata.name} trusts.`
 }
 
-function hasBundleController(object: KubeObject): boolean {
-  return listAt(object, 'metadata', 'managedFields').some(entry => {
-    const fields = JSON.stringify(at(entry, 'fieldsV1') ?? {})
-    const manager = textAt(entry, 'manager')
-    if (!fields.includes('"f:caBundle"') || oneTimeManagerPattern.test(manager)) return false
-    // A manager that also wrote the address is the installer, unless the webhook registers itself.
-    return !/"f:(service|url)"/.test(fields) || object.metadata.name.includes(manager)
-  })
+/** Whether a working CA bundle is replaced, and only a guess says that new Pods write the right one. */
+function awaitsBundle(target: TlsTarget, context: TrustContext): boolean {
+  const stored = findStored(target, context.current)
+  if (stored === undefined || getInjection(target, context) !== 'possible') return false
+  const oldKeys = getValidKeys(stored, context)
+  return oldKeys.length > 0 && !getValidKeys(target, context).some(key => oldKeys.includes(key))
 }
 
-/** The changes in the namespace of the target's Service. */
-function getChangesNear(target: TlsTarget, { changes }: TrustContext): readonly ObjectChange[] {
-  const namespace = serviceOf(target)?.namespace
-  return changes.filter(
-    ({ after }) => after !== null && (namespace === undefined || after.metadata.namespace === namespace),
-  )
-}
-
-function startsPods({ before, after }: ObjectChange): boolean {
-  return !isEqual(getWorkloadTemplate(before), getWorkloadTemplate(after))
+function mayGetNewCertificate(target: TlsTarget, context: TrustContext): boolean {
+  return getChangesNear(target, context).some(change => startsPods(change) || changesCertificate(change))
 }
 
 function changesCertificate({ before, after }: ObjectChange): boolean {
@@ -87,41 +58,92 @@ function changesCertificate({ before, after }: ObjectChange): boolean {
   )
 }
 
+function decodePem(base64: string): readonly X509Certificate[] {
+  return readPem(Buffer.from(base64, 'base64').toString('latin1'))
+}
+
+function withoutExpired(
+  certificates: readonly X509Certificate[],
+  { planned }: TrustContext,
+): readonly X509Certificate[] {
+  return certificates.filter(({ validTo }) => Date.parse(validTo) > planned.now)
+}
+
 /** A renewed CA with the same key still verifies the certificates that it issued. */
-function getValidKeys({ caBundle }: TlsTarget, now: number): readonly string[] {
-  return readPem(Buffer.from(caBundle, 'base64').toString('latin1'))
-    .filter(({ validTo }) => Date.parse(validTo) > now)
-    .map(({ publicKey }) => publicKey.export({ type: 'spki', format: 'der' }).toString('base64'))
+function getValidKeys({ caBundle }: TlsTarget, context: TrustContext): readonly string[] {
+  return withoutExpired(decodePem(caBundle), context).map(({ publicKey }) =>
+    publicKey.export({ type: 'spki', format: 'der' }).toString('base64'),
+  )
 }
 
 const hostOf = (target: TlsTarget): string => URL.parse(getWebhookUrl(target))?.hostname ?? ''
 
-/** Finds a change of the CA or the Service name that the unchanged serving certificate does not fit. */
-export function checkTrust(target: TlsTarget, context: TrustContext): EntryFinding | null {
-  const { current, now } = context
+/** The certificate chains in a Secret, each with its leaf first. */
+function readChains(object: KubeObject | null): readonly (readonly X509Certificate[])[] {
+  if (object?.kind !== 'Secret') return []
+  return [
+    ...Object.values(fieldsOf(object.data)).map(value => decodePem(stringOf(value))),
+    ...Object.values(fieldsOf(object.stringData)).map(value => readPem(stringOf(value))),
+  ].filter(chain => chain.length > 0)
+}
+
+/** Whether a Secret has a serving certificate that the API server accepts for the target. */
+function hasCertificateFor(secret: KubeObject | null, target: TlsTarget, context: TrustContext): boolean {
+  const isTrusted = (certificate: X509Certificate): boolean =>
+    decodePem(target.caBundle).some(ca => certificate.raw.equals(ca.raw) || certificate.verify(ca.publicKey))
+  return readChains(secret).some(chain => {
+    const [leaf] = withoutExpired(chain.slice(0, 1), context)
+    // Go ignores the common name.
+    return leaf?.checkHost(hostOf(target), { subject: 'never' }) !== undefined && chain.some(isTrusted)
+  })
+}
+
+/** A Secret whose certificate fits the target today is taken to be the one that the backend serves. */
+function checkPlannedCertificate(target: TlsTarget, context: TrustContext): EntryFinding | null {
+  const stored = findStored(target, context.current)
+  if (stored === undefined || findCaInjector(target.object) !== '' || hasBundleController(stored.object))
+    return null
+  const changes = getChangesNear(target, context)
+  const replaced = changes.find(
+    ({ before, after }) => hasCertificateFor(before, stored, context) && readChains(after).length > 0,
+  )
+  if (!replaced?.after || isBundleInjected(target, context)) return null
+  if (changes.some(({ after }) => hasCertificateFor(after, target, context))) return null
+  return createUntrustedFinding(
+    `The certificate in Secret ${replaced.after.metadata.name} would be expired, not valid for ${hostOf(target)}, or not signed by a CA in caBundle. Calls fail once the Pods load it.`,
+  )
+}
+
+function createUntrustedFinding(detail: string): EntryFinding {
+  return {
+    id: 'serving-certificate-untrusted',
+    severity: 'high',
+    label: 'another CA',
+    title: 'Serving certificate is not trusted',
+    failure: 'certificate signed by unknown authority',
+    detail,
+  }
+}
+
+/** Finds a change of the CA or the Service name that the current serving certificate does not fit. */
+function checkCurrentCertificate(target: TlsTarget, context: TrustContext): EntryFinding | null {
+  const { current } = context
   const before = findStored(target, current)
   if (before === undefined || before.object === target.object) return null
   const host = hostOf(target)
   const isSameHost = hostOf(before) === host
   // If both change, the target is another server, of which nothing is known.
   if (isSameHost === (before.caBundle === target.caBundle) || isBundleInjected(target, context)) return null
-  if (getChangesNear(target, context).some(change => startsPods(change) || changesCertificate(change)))
-    return null
-  const keys = getValidKeys(target, now)
-  if (keys.length === 0 || getValidKeys(before, now).length === 0) return null
+  const keys = getValidKeys(target, context)
+  if (keys.length === 0 || getValidKeys(before, context).length === 0) return null
   const isInUse = current
     .values()
-    .some(other => hostOf(other) === host && getValidKeys(other, now).some(key => keys.includes(key)))
+    .some(other => hostOf(other) === host && getValidKeys(other, context).some(key => keys.includes(key)))
   if (isInUse) return null
   if (isSameHost)
-    return {
-      id: 'serving-certificate-untrusted',
-      severity: 'high',
-      label: 'another CA',
-      title: 'Serving certificate is not trusted',
-      failure: 'certificate signed by unknown authority',
-      detail: `The new caBundle has none of the current CAs, and the serving certificate of ${host} does not change.`,
-    }
+    return createUntrustedFinding(
+      `The new caBundle has none of the current CAs, and the serving certificate of ${host} does not change.`,
+    )
   if (target.client.type !== 'service') return null
   return {
     id: 'serving-certificate-name',

@@ -14,10 +14,15 @@ import type { AssumedTrace } from './assumedTrace.ts'
 
 export type Verdict = Pick<AdmissionAnswer, 'denial' | 'deniedBy' | 'gaps' | 'webhooks'>
 
-interface VerdictInput extends AssumedTrace {
-  readonly cluster: ClusterState
+export interface CheckedTrace extends AssumedTrace {
   /** The names of the `mutators` whose changes no stored object shows. */
   readonly unseen: readonly string[]
+  /** For a request about a predicted Pod, the unseen mutators of its creation. */
+  readonly unseenOnCreate?: readonly string[]
+}
+
+interface VerdictInput extends CheckedTrace {
+  readonly cluster: ClusterState
   /** For example `the next Pod of Deployment shop/web`. */
   readonly subject: string
 }
@@ -31,6 +36,9 @@ const pluginObjects: Readonly<Record<string, readonly [string, string]>> = {
   Priority: ['scheduling.k8s.io', 'PriorityClass'],
   RuntimeClass: ['node.k8s.io', 'RuntimeClass'],
 }
+
+/** A predicted Pod has only placeholders for these. */
+const runtimeFieldPattern = /\b(status|nodeName|creationTimestamp|deletionTimestamp|uid)\b/
 
 export function getVerdict(input: VerdictInput): Verdict {
   const { trace, cluster, request, subject } = input
@@ -79,12 +87,14 @@ function isUndecidedPolicy({ phase, outcome, actions }: TraceStep): boolean {
 function findDoubts(
   step: TraceStep,
   earlier: readonly TraceStep[],
-  { request, cluster, unseen }: VerdictInput,
+  { request, cluster, unseen, unseenOnCreate }: VerdictInput,
 ): readonly string[] {
   const { phase, kind, field, expressions = [] } = step
   const checksRequester = expressions.some(item => item.field === field && readsRequester(item.source))
   if (checksRequester && isAssumedRequester(request.user)) return ['who makes the request']
   const sources = expressions.map(({ source }) => source).join('\n')
+  if (unseenOnCreate !== undefined && runtimeFieldPattern.test(sources)) return ['the state of the Pod']
+  if (unseenOnCreate?.length && /\b(object|oldObject|variables)\b/.test(sources)) return unseenOnCreate
   if (phase === 'validatingPolicy' && !/\b(object|variables)\b/.test(sources)) return []
   const mutators = [
     ...findUnknownMutators(earlier),

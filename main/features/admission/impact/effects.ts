@@ -34,7 +34,7 @@ const headlines: Readonly<Record<ImpactType, readonly [Severity, (objects: strin
   unknown: ['unknown', objects => `Result unknown for ${objects}`],
   audited: ['info', objects => `Would record audit violations for ${objects}`],
   allowed: ['info', objects => `Would stop denying ${objects}`],
-  covered: ['info', objects => `Would start checking ${objects} (no violations)`],
+  covered: ['info', objects => `Would start checking ${objects}`],
 }
 
 const maxCauses = 20
