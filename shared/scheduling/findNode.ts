@@ -17,6 +17,7 @@ type Placement =
 
 /** Each candidate needs its Pods loaded, so only a few are compared. */
 const maxCandidates = 3
+const noPods: readonly KubeObject[] = []
 export const cordonTaint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 
 /**
@@ -27,17 +28,19 @@ export function findNode(pod: KubeObject, volumes: readonly KubeObject[], state:
   const filters = createFilters(pod, volumes, state)
   const reasons: string[] = []
   const candidates: { readonly node: string; readonly podCount: number }[] = []
-  let preemptible: string | undefined
+  const fullNodes: KubeObject[] = []
   for (const [name, node] of state.nodes) {
     const mismatch = filters.reduce<string | null>((reason, filter) => reason ?? filter(node), null)
-    const others = mismatch === null ? state.podsOnNode(name) : []
+    const others = mismatch === null ? state.podsOnNode(name) : noPods
     const reason = mismatch ?? findShortage(pod, node, others)
     if (reason === null) candidates.push({ node: name, podCount: others.length })
     else reasons.push(reason)
     if (candidates.length === maxCandidates) break
-    if (reason !== mismatch && canPreempt(pod, node, others)) preemptible ??= name
+    if (reason !== mismatch) fullNodes.push(node)
   }
-  const node = candidates.sort((a, b) => a.podCount - b.podCount)[0]?.node ?? preemptible
+  const node =
+    candidates.sort((a, b) => a.podCount - b.podCount)[0]?.node ??
+    fullNodes.find(item => canPreempt(pod, item, state.podsOnNode(item.metadata.name)))?.metadata.name
   if (node !== undefined) return { node, needsPreemption: candidates.length === 0 }
   const counts = [...Map.groupBy(reasons, reason => reason)].map(
     ([reason, { length }]) => `${length} ${reason}`,
@@ -73,7 +76,7 @@ function createFilters(
     filter("node(s) didn't match PersistentVolume's node affinity", node =>
       volumes.every(volume => matchesNodeSelector(at(volume, 'spec', 'nodeAffinity', 'required'), node)),
     ),
-    node => findShortage(pod, node, []),
+    node => findShortage(pod, node, noPods),
   ]
   // A Pod with `nodeName` bypasses the scheduler.
   if (nodeName !== '')

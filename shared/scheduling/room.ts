@@ -13,6 +13,7 @@ interface Demand {
 
 const anyAddress = '0.0.0.0'
 const demands = new WeakMap<KubeObject, Demand>()
+const totals = new WeakMap<readonly KubeObject[], Demand>()
 const allocatables = new WeakMap<KubeObject, ReadonlyMap<string, number>>()
 
 function toMilliValues(resources: ResourceList): Map<string, number> {
@@ -42,6 +43,14 @@ function demandOf(pod: KubeObject): Demand {
   })
 }
 
+function sumDemands(pods: readonly KubeObject[]): Demand {
+  const items = pods.map(demandOf)
+  const requests = new Map<string, number>()
+  for (const item of items)
+    for (const [name, value] of item.requests) requests.set(name, (requests.get(name) ?? 0) + value)
+  return { requests, hostPorts: items.flatMap(({ hostPorts }) => hostPorts) }
+}
+
 /** Returns the scheduler's reason if the Pod does not fit beside `others`. */
 export function findShortage(
   pod: KubeObject,
@@ -49,12 +58,9 @@ export function findShortage(
   others: readonly KubeObject[],
 ): string | null {
   const { requests, hostPorts } = demandOf(pod)
-  const used = others.map(demandOf)
+  const used = getOrCreate(totals, others, () => sumDemands(others))
   for (const { port, address } of hostPorts) {
-    const addresses = used
-      .flatMap(item => item.hostPorts)
-      .filter(item => item.port === port)
-      .map(item => item.address)
+    const addresses = used.hostPorts.filter(item => item.port === port).map(item => item.address)
     if (addresses.some(other => other === address || other === anyAddress || address === anyAddress))
       return "node(s) didn't have free ports for the requested pod ports"
   }
@@ -62,7 +68,7 @@ export function findShortage(
     toMilliValues(resourceListAt(objectOf(node.status), 'allocatable')),
   )
   for (const [name, requested] of requests) {
-    const total = used.reduce((sum, item) => sum + (item.requests.get(name) ?? 0), requested)
+    const total = (used.requests.get(name) ?? 0) + requested
     if (requested > 0 && total > (allocatable.get(name) ?? 0))
       return name === 'pods' ? 'Too many pods' : `Insufficient ${name}`
   }

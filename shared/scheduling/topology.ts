@@ -1,5 +1,6 @@
 /** The constraints that depend on where other Pods run. */
 
+import { getOrCreate } from '#shared/async/index.ts'
 import { namespaceOf, selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
@@ -15,6 +16,8 @@ import {
 } from '#shared/kube/index.ts'
 import { matchesNodeAffinity, requiredField, toleratesNode } from './nodeRules.ts'
 import type { NodeFilter, SchedulingState } from './types.ts'
+
+const podsWithAffinity = new WeakMap<readonly KubeObject[], readonly KubeObject[]>()
 
 export function createTopologyFilters(pod: KubeObject, state: SchedulingState): readonly NodeFilter[] {
   return [
@@ -110,13 +113,12 @@ function createAntiAffinityFilters(pod: KubeObject, state: SchedulingState): rea
     return node => (isInDomains(node, term, domains) ? reason : null)
   }
   const avoidExisting = (others: readonly KubeObject[]): readonly NodeFilter[] =>
-    others
-      .filter(({ spec }) => fieldsOf(spec).affinity)
-      .flatMap(other =>
+    getOrCreate(podsWithAffinity, others, () => others.filter(({ spec }) => fieldsOf(spec).affinity)).flatMap(
+      other =>
         termsOf(other, 'podAntiAffinity')
           .filter(term => matchesTerm(term, other, pod, state))
           .map(term => avoid([other], term, "node(s) didn't satisfy existing pods anti-affinity rules")),
-      )
+    )
   return [
     ...termsOf(pod, 'podAntiAffinity').map(term =>
       avoid(findMatches(term, pod, state), term, "node(s) didn't match pod anti-affinity rules"),

@@ -1,4 +1,10 @@
-import { type GraphResource, linkByName, namespaceKind, podKind } from '#main/cluster/model/index.ts'
+import {
+  type GraphResource,
+  linkByName,
+  namespaceKind,
+  nodeNameOf,
+  podKind,
+} from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { kinds, longRunningWorkloads, namespaceOf } from '#shared/kinds/index.ts'
 import type { Labels } from '#shared/kube/index.ts'
@@ -12,25 +18,61 @@ import { isActivePod, outlineOf, readWorkload } from './workloads.ts'
 /** The room on nodes and in quotas, as Pods stop and start. The differences from `cluster` are kept apart. */
 export class Capacity implements SchedulingState {
   readonly cluster: ClusterSide
-  readonly stopped: Set<GraphResource>
-  readonly started: KubeObject[]
+  readonly #stopped: Set<GraphResource>
+  readonly #started: KubeObject[]
+  /** The started Pods for which `hasWideAntiAffinity` is true. */
+  readonly #startedWithAntiAffinity: KubeObject[]
+  /** The Pods of each node on which one has stopped or started. Null until they are needed. */
+  readonly #changedNodes: Map<string, readonly KubeObject[] | null>
+  /** The Pods of the other nodes, which forks share. Placing one Pod reads many nodes. */
+  readonly #unchangedNodes: Map<string, readonly KubeObject[]>
   /** Lookups in `cluster`, which forks share. */
   readonly #storedPods: Map<string, readonly GraphResource[]>
 
   constructor(cluster: ClusterSide, base?: Capacity) {
     this.cluster = cluster
-    this.stopped = new Set(base?.stopped)
-    this.started = [...(base?.started ?? [])]
+    this.#stopped = new Set(base?.stopped)
+    this.#started = [...(base?.started ?? [])]
+    this.#startedWithAntiAffinity = base === undefined ? [] : [...base.#startedWithAntiAffinity]
+    this.#changedNodes = new Map(base === undefined ? [] : base.#changedNodes)
+    this.#unchangedNodes = base === undefined ? new Map() : base.#unchangedNodes
     this.#storedPods = base === undefined ? new Map() : base.#storedPods
+  }
+
+  get stopped(): ReadonlySet<GraphResource> {
+    return this.#stopped
+  }
+
+  get started(): readonly KubeObject[] {
+    return this.#started
+  }
+
+  stop(pod: GraphResource): void {
+    if (this.#stopped.has(pod)) return
+    this.#stopped.add(pod)
+    const name = nodeNameOf(pod)
+    this.#changedNodes.set(
+      name,
+      this.#changedNodes.get(name)?.filter(item => item !== outlineOf(pod)) ?? null,
+    )
+  }
+
+  start(pod: KubeObject): void {
+    this.#started.push(pod)
+    if (hasWideAntiAffinity(pod.spec)) this.#startedWithAntiAffinity.push(pod)
+    const name = textAt(pod, 'spec', 'nodeName')
+    this.#changedNodes.set(name, this.#changedNodes.get(name)?.concat(pod) ?? null)
   }
 
   fork(): Capacity {
     return new Capacity(this.cluster, this)
   }
 
+  /** Takes over the changes of a fork. This capacity must not have changed since. */
   adopt(fork: Capacity): void {
-    for (const pod of fork.stopped) this.stopped.add(pod)
-    this.started.push(...fork.started.slice(this.started.length))
+    for (const pod of fork.stopped) this.stop(pod)
+    for (const pod of fork.started.slice(this.started.length)) this.start(pod)
+    for (const [name, pods] of fork.#changedNodes) this.#changedNodes.set(name, pods)
   }
 
   get changes(): readonly ObjectChange[] {
@@ -42,10 +84,15 @@ export class Capacity implements SchedulingState {
   }
 
   podsOnNode(name: string): readonly KubeObject[] {
-    return this.#merge(
-      getOrCreate(this.#storedPods, `node|${name}`, () => findPodsOnNode(this.cluster, name)),
-      pod => textAt(pod, 'spec', 'nodeName') === name,
-    )
+    const readPods = (): readonly KubeObject[] =>
+      this.#merge(
+        getOrCreate(this.#storedPods, `node|${name}`, () => findPodsOnNode(this.cluster, name)),
+        this.started.filter(pod => textAt(pod, 'spec', 'nodeName') === name),
+      )
+    if (!this.#changedNodes.has(name)) return getOrCreate(this.#unchangedNodes, name, readPods)
+    const pods = this.#changedNodes.get(name) ?? readPods()
+    this.#changedNodes.set(name, pods)
+    return pods
   }
 
   selectPods(namespace: string, selector: LabelSelector): readonly KubeObject[] {
@@ -55,7 +102,9 @@ export class Capacity implements SchedulingState {
         : this.cluster.select(namespace, selector)
     return this.#merge(
       pods,
-      pod => ['', namespaceOf(pod)].includes(namespace) && matchesLabels(selector, pod.metadata.labels),
+      this.started.filter(
+        pod => ['', namespaceOf(pod)].includes(namespace) && matchesLabels(selector, pod.metadata.labels),
+      ),
     )
   }
 
@@ -67,17 +116,14 @@ export class Capacity implements SchedulingState {
         .filter(item => item.hasWideAntiAffinity)
         .flatMap(({ id }) => readWorkload(cluster, id)?.pods ?? []),
     )
-    return this.#merge(pods, pod => hasWideAntiAffinity(pod.spec))
+    return this.#merge(pods, this.#startedWithAntiAffinity)
   }
 
   namespaceLabels(name: string): Labels {
     return this.cluster.find(linkByName(this.cluster.model, namespaceKind, '', name))?.labels ?? {}
   }
 
-  #merge(stored: readonly GraphResource[], matches: (pod: KubeObject) => boolean): readonly KubeObject[] {
-    return [
-      ...stored.filter(pod => isActivePod(pod) && !this.stopped.has(pod)).map(outlineOf),
-      ...this.started.filter(matches),
-    ]
+  #merge(stored: readonly GraphResource[], started: readonly KubeObject[]): readonly KubeObject[] {
+    return [...stored.filter(pod => isActivePod(pod) && !this.stopped.has(pod)).map(outlineOf), ...started]
   }
 }

@@ -2,15 +2,7 @@
 
 import { endpointSliceKind, type GraphResource, linkByName, podKind } from '#main/cluster/model/index.ts'
 import { findServiceSlices, getSliceEndpoints, kinds, podPorts } from '#shared/kinds/index.ts'
-import {
-  at,
-  isEqual,
-  type KubeObject,
-  type LabelSelector,
-  listAt,
-  matchesLabels,
-  textAt,
-} from '#shared/kube/index.ts'
+import { at, isEqual, type KubeObject, type LabelSelector, listAt, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
 import { isActivePod, isServingPod } from './workloads.ts'
@@ -79,17 +71,19 @@ export function findTouchedServices(
 ): readonly GraphResource[] {
   const ids = new Set(changes.map(change => after.linkTo(changedObject(change)).id))
   const resources = [...ids].flatMap(id => [before, after].flatMap(({ model }) => model.graph.get(id) ?? []))
-  const byNamespace = Map.groupBy(
-    resources.filter(({ podLabels, kind }) => podLabels !== null || kind.key === '/Service'),
-    ({ namespace }) => namespace,
+  const namespaces = new Set(
+    resources
+      .filter(({ podLabels, kind }) => podLabels !== null || kind.key === '/Service')
+      .map(({ namespace }) => namespace),
   )
-  return [...byNamespace].flatMap(([namespace, changed]) =>
+  const isChanged = ({ id }: GraphResource): boolean => ids.has(id)
+  return [...namespaces].flatMap(namespace =>
     after.resources(kinds.service, namespace).filter(service => {
       const selector = selectorOfService(service)
-      if (ids.has(service.id)) return true
+      if (isChanged(service)) return true
       return selector === null
-        ? findSelected(before, service).some(({ id }) => ids.has(id))
-        : changed.some(({ podLabels }) => podLabels !== null && matchesLabels(selector, podLabels))
+        ? findSelected(before, service).some(isChanged)
+        : [before, after].some(({ model }) => model.graph.select(namespace, selector).some(isChanged))
     }),
   )
 }

@@ -36,7 +36,7 @@ export function startPod(
       `The quotas in namespace ${namespaceOf(pod)} were checked without the containers that ${formatNameList(unknownMutators)} may add.`,
     )
   const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] }
-  capacity.started.push({ ...pod, spec: { ...fieldsOf(pod.spec), nodeName: result }, status })
+  capacity.start({ ...pod, spec: { ...fieldsOf(pod.spec), nodeName: result }, status })
   return null
 }
 

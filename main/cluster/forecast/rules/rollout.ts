@@ -36,7 +36,7 @@ export function* finishRollout(
   const outdatedSet = new Set(outdated)
   const current = members.filter(pod => !outdatedSet.has(pod)).map(outlineOf)
   const maxCount = current.length + maxNewPods
-  for (const pod of strategy.surplus) capacity.stopped.add(pod)
+  for (const pod of strategy.surplus) capacity.stop(pod)
   if (halt !== null) return halt
   const labelSets = [...runtimeLabels]
   while (current.length < desired) {
@@ -53,7 +53,7 @@ export function* finishRollout(
       oldest !== undefined &&
       (!isServingPod(oldest) || total > desired - maxUnavailable || total >= desired + maxSurge)
     ) {
-      capacity.stopped.add(oldest)
+      capacity.stop(oldest)
       old.shift()
       continue
     }
@@ -63,7 +63,7 @@ export function* finishRollout(
     if (blocker !== null) return blocker
     current.push(...capacity.started.slice(-1))
   }
-  for (const pod of old) capacity.stopped.add(pod)
+  for (const pod of old) capacity.stop(pod)
   return null
 }
 
@@ -97,7 +97,7 @@ export function* findReplacementBlocker(
   const fork = capacity.fork()
   // The next run of a CronJob comes after the current one.
   if (resource.kind.kind === 'CronJob')
-    for (const pod of listOwnedPods(cluster.model, resource)) fork.stopped.add(pod)
+    for (const pod of listOwnedPods(cluster.model, resource)) fork.stop(pod)
   if (strategy.desired === 0) return workload.pods.some(isServingPod) ? explainNoNodes(workload) : null
   // A Deployment with Pods has a ReplicaSet that replaces them. `findDeployBlocker` reports its next rollout.
   const denial = workload.pods.length === 0 ? next.explainDenied('createReplicaSet') : null

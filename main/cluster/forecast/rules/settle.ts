@@ -60,9 +60,9 @@ export function* settle(
       if (blocker !== null) blockers.set(rollout.workload.resource.id, blocker)
     }
   }
-  for (const pod of rollouts.flatMap(({ strategy }) => strategy.surplus)) capacity.stopped.add(pod)
+  for (const pod of rollouts.flatMap(({ strategy }) => strategy.surplus)) capacity.stop(pod)
   const during = derive(yield* withoutNewPods(capacity, rollouts)).after
-  capacity.started.push(...applied.operatorPods)
+  for (const pod of applied.operatorPods) capacity.start(pod)
 
   // Each workload that starts may serve a webhook that must admit the Pods of another.
   let waiting = rollouts

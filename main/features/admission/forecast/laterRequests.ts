@@ -32,7 +32,7 @@ interface LaterRequestInput {
 type LaterRequests = Partial<Record<ControllerRequest, TraceRequest | null>>
 
 const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
-const rulesByCluster = new WeakMap<ClusterState, readonly Rule[]>()
+const matchesByCluster = new WeakMap<ClusterState, Map<string, boolean>>()
 const rulesByConfiguration = new WeakMap<KubeObject, readonly Rule[]>()
 
 /** Leaves out the requests that no webhook or policy matches, because the built-in plugins allow them. */
@@ -75,8 +75,9 @@ function isMatched(
   request: Readonly<Record<'operation' | 'group' | 'resource' | 'subresource', string>>,
 ): boolean {
   const attributes = { ...request, version: '', namespaced: true }
-  return getOrCreate(rulesByCluster, cluster, () => listRules(cluster)).some(rule =>
-    ruleMatches(rule, attributes),
+  const matches = getOrCreate(matchesByCluster, cluster, () => new Map<string, boolean>())
+  return getOrCreate(matches, Object.values(request).join(), () =>
+    listRules(cluster).some(rule => ruleMatches(rule, attributes)),
   )
 }
 
