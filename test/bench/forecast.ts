@@ -68,6 +68,13 @@ async function benchCluster(id: string, session: Session): Promise<void> {
       operation: { type: 'restart' },
     }),
   )
+  await measure(session, `${id}.restart-80`, 'report', 0, () =>
+    client.call('operations.plan', {
+      context,
+      targets: Array.from({ length: 80 }, (_, index) => refTo('apps', 'deployments', index)),
+      operation: { type: 'restart' },
+    }),
+  )
   await measure(session, `${id}.drain`, '3000', 0, round =>
     client.call('operations.plan', {
       context,

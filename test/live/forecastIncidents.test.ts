@@ -135,6 +135,11 @@ async function addMutator(path: string, matchRule: object, matchLabels: object) 
   onTestFinished(async () => void (await platform.api.send('DELETE', pathOf(configuration))))
 }
 
+it('notes that a manifest without replicas scales down', async () => {
+  const forecast = await plan(await file(edit('Deployment', 'web', 'spec.replicas', undefined)))
+  expect(JSON.stringify(forecast)).toContain('Deployment web drops from 2 replicas to 1')
+})
+
 it('counts an injected sidecar against a new quota', async () => {
   const { api } = platform
   await addMutator('/inject', rule('', 'pods', ['CREATE']), { 'kubernetes.io/metadata.name': 'default' })

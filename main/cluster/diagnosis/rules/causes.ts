@@ -94,7 +94,7 @@ export function explainMissing(referrer: GraphResource | null, link: Link, since
   if (referrer !== null && link.selector !== null)
     return createExplanation('selector', referrer, {
       title: `${referrer.kind.kind} ${referrer.name} selects no Pods`,
-      detail: `No Pod or workload in namespace ${referrer.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels.`,
+      detail: `No Pod or workload in namespace ${referrer.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels, or restore the workload.`,
     })
   const scope = link.namespace === '' ? '' : ` in namespace ${link.namespace}`
   return createExplanation('missing', toUnlinkedObject(link), {

@@ -78,6 +78,9 @@ it('checks the requests and the bounds of an autoscaler', () => {
   ])
   expect(forecast(objects, set(autoscaler, 'spec.minReplicas', 10))).toEqual(['now quota'])
   expect(forecast(objects, set(autoscaler, 'spec.minReplicas', 3))).toEqual([])
+  const renamed = create(withField(autoscaler, ['metadata', 'name'], 'renamed'))
+  expect(forecast(objects, renamed)).toEqual(['now ambiguousSelector'])
+  expect(forecast(objects, renamed, { before: autoscaler, after: null })).toEqual([])
 })
 
 it('cannot tell where the second user of a ReadWriteOnce volume is scheduled', () => {
@@ -109,6 +112,26 @@ it('notices a Service that loses its exposure or gains other Pods', () => {
   expect(forecast([...web, ...other({}), service], widen)).toEqual(['gap'])
   expect(forecast([...web, widen.after!], create(other({})[0]))).toEqual(['gap'])
   expect(forecast([...web, ...other({ app }), service], widen)).toEqual([])
+})
+
+it('notes a replica count that is left out, but not one that is lowered', () => {
+  const scaleAs = (fieldsV1: object) => ({
+    before: web[0],
+    after: withField(set(web[0], 'spec.replicas', 1).after!, ['metadata', 'managedFields'], [{ fieldsV1 }]),
+  })
+  expect(forecast(web, scaleAs({ 'f:spec': {} }))).toEqual(['note interruption'])
+  expect(forecast(web, scaleAs({ 'f:spec': { 'f:replicas': {} } }))).toEqual([])
+})
+
+it('checks the class of an Ingress', () => {
+  const classes = ['nginx', 'internal'].map(name => object('networking.k8s.io/v1', 'IngressClass', name))
+  const ingress = object('networking.k8s.io/v1', 'Ingress', 'shop/web', {
+    spec: { ingressClassName: 'nginx' },
+  })
+  const moveTo = (name: string) => set(ingress, 'spec.ingressClassName', name)
+  expect(forecast([...classes, ingress], moveTo('ngnix'))).toEqual(['now missing'])
+  expect(forecast([...classes, ingress], moveTo('internal'))).toEqual([])
+  expect(forecast([], create(ingress))).toEqual(['gap'])
 })
 
 it('stalls a DaemonSet that has a Pod on an unreachable node', () => {

@@ -2,6 +2,7 @@
 
 import { createExplanation } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, internKind, linkByName } from '#main/cluster/model/index.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { at, fieldsOf, isSet, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
@@ -40,6 +41,31 @@ export function findScalings(
     // An autoscaler leaves a workload with zero replicas alone.
     if (before === undefined || current === 0 || replicas === current) return []
     return [[{ before, after: { ...before, spec: { ...fieldsOf(before.spec), replicas } } }, change] as const]
+  })
+}
+
+/** The changed autoscalers that start to share their target with another. */
+export function findRivalAutoscalers(before: ClusterSide, after: ClusterSide): readonly Outcome[] {
+  return before.context.changes.flatMap(change => {
+    const autoscaler = findAutoscaler(after, change)
+    const target = autoscaler && findTarget(after, autoscaler)
+    if (target === undefined) return []
+    const listRivals = ({ model }: ClusterSide): readonly GraphResource[] =>
+      model.findReferrers(target, autoscalerKind).resources
+    const rivals = listRivals(after)
+    if (rivals.length < 2 || listRivals(before).length > 1) return []
+    const explanation = createExplanation('ambiguousSelector', target, {
+      title: `${labelOf(target)} would stop autoscaling`,
+      detail: `The HorizontalPodAutoscalers ${formatNameList(rivals.map(({ name }) => name))} select the same Pods, so none of them scales. Keep only one.`,
+    })
+    return rivals.map(
+      (resource): Outcome => ({
+        type: 'other',
+        resource,
+        status: 'Ambiguous selector',
+        explain: () => explanation,
+      }),
+    )
   })
 }
 

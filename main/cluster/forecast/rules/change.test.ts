@@ -367,6 +367,20 @@ it('leads from the changed field to the route', () => {
   ])
 })
 
+it('reports the workloads of a drain that fit nowhere once, with a chain that stays within one of them', () => {
+  const [api, ...apiPods] = running('Deployment', 'shop/api', ['n1'], onSsd)
+  const objects = [...web(onSsd), api, ...apiPods]
+  const { breaks } = forecast(objects, ...drain(objects))
+  expect(breaks.map(summarize)).toEqual(['now scheduling Deployment,Deployment,Ingress,Service'])
+  expect(breaks[0]?.steps.map(({ object }) => object.name)).toEqual(['web', 'web', 'web'])
+})
+
+it('names a new block of fields as a whole', () => {
+  const objects = web()
+  const { breaks } = forecast(objects, set(objects[0], 'spec.template.spec.nodeSelector', { disk: 'tape' }))
+  expect(breaks[0]?.origin?.summary).toBe('spec.nodeSelector added')
+})
+
 it('resolves a problem only if its cause is repaired', () => {
   const objects = web({
     app: { ...app, envFrom: [{ secretRef: { name: 'a' } }, { secretRef: { name: 'b' } }] },
@@ -384,11 +398,28 @@ describe('the cluster as it is', () => {
     [[], []],
     [[quota({ pods: '2' })], ['Deployment web in shop could not finish a rolling update']],
     [[quota({ pods: '1' })], ['Deployment web in shop could not replace its Pods']],
+    [
+      [quota({ 'count/replicasets.apps': '0' })],
+      ['Deployment web in shop could not finish a rolling update'],
+    ],
     [enforce('never', 'deployments', 'false'), ['Deployment web in shop could not be deployed again']],
   ])('lists the risks of case %#', (objects, titles) => {
     expect(runSteps(forecastRisks(inputOf(...web(), ...objects))).risks.map(({ title }) => title)).toEqual(
       titles,
     )
+  })
+
+  it('replaces the Pods of a paused Deployment from their ReplicaSet', () => {
+    const [replicaSet, ...pods] = web({}, 'ReplicaSet')
+    const owner = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', controller: true }
+    const input = inputOf(
+      set(web({ spec: { paused: true } })[0], cpu, '5').after!,
+      set(replicaSet, 'metadata.ownerReferences', [owner]).after!,
+      ...pods,
+    )
+    expect(runSteps(forecastRisks(input)).risks).toMatchObject([
+      { steps: [{ status: 'Stalls when resumed' }] },
+    ])
   })
 
   it.each([

@@ -4,7 +4,7 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { mapSteps, type Steps } from '#shared/async/index.ts'
 import type { Forecast } from '#shared/ipc/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
-import { findBlindAutoscalers } from './autoscalers.ts'
+import { findBlindAutoscalers, findRivalAutoscalers } from './autoscalers.ts'
 import { findUnsatisfiableBudgets } from './budgets.ts'
 import { Capacity } from './capacity.ts'
 import { findAbandonedClients } from './clients.ts'
@@ -56,6 +56,7 @@ export function* forecastChange(
       after,
       settlement.rollouts.map(({ workload }) => workload.resource),
     ),
+    ...findRivalAutoscalers(before, after),
     ...(finalizers.now ?? []),
   ]
   const later = [

@@ -1,7 +1,7 @@
 /** Finds what still needs a deleted Service, Service port or IngressClass, although Kubernetes does not require the reference. */
 
 import { createExplanation, explainMissing, toUnlinkedObject } from '#main/cluster/diagnosis/index.ts'
-import { type GraphResource, internKind, type Link } from '#main/cluster/model/index.ts'
+import { type GraphResource, internKind, type Link, linkByName } from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { getServicePorts, longRunningWorkloads, podSpecOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
@@ -10,10 +10,13 @@ import { findSelected } from './endpoints.ts'
 import type { Outcome } from './outcomes.ts'
 import type { Settlement } from './settle.ts'
 import { getDesiredCount } from './strategies.ts'
-import { isServingPod } from './workloads.ts'
+import { isServingPod, labelOf } from './workloads.ts'
+
+const ingressClassKind = { group: 'networking.k8s.io', kind: 'IngressClass' }
 
 export function findAbandonedClients({ before, after }: Settlement): readonly Outcome[] {
   return before.context.changes.flatMap(({ before: object, after: result }) => {
+    if (result?.kind === 'Ingress') return findClassless(after, object, result)
     if (object === null) return []
     const link = before.linkTo(object)
     if (result !== null)
@@ -31,6 +34,32 @@ export function findAbandonedClients({ before, after }: Settlement): readonly Ou
         }),
       )
   })
+}
+
+/** Some controllers serve a class without an IngressClass, so only a move away from an existing one is a break. */
+function findClassless(
+  cluster: ClusterSide,
+  before: KubeObject | null,
+  after: KubeObject,
+): readonly Outcome[] {
+  const [oldName = '', name = ''] = [before, after].map(item => textAt(item, 'spec', 'ingressClassName'))
+  const linkToClass = (item: string): Link => linkByName(cluster.model, ingressClassKind, '', item)
+  const resource = cluster.model.graph.get(cluster.linkTo(after).id)
+  if (resource === undefined || name === '' || name === oldName || !cluster.isMissing(linkToClass(name)))
+    return []
+  if (oldName !== '' && cluster.find(linkToClass(oldName)) !== undefined)
+    return [
+      {
+        type: 'route',
+        resource,
+        status: 'No controller',
+        explain: () => explainMissing(null, linkToClass(name)),
+      },
+    ]
+  cluster.context.gaps.add(
+    `IngressClass ${name} does not exist. Could not check whether a controller serves ${labelOf(resource)}.`,
+  )
+  return []
 }
 
 function findServiceClients(before: ClusterSide, after: ClusterSide, link: Link): readonly Outcome[] {

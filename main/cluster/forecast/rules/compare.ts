@@ -72,7 +72,7 @@ export function withDeadlock(problem: Break, { awaitedWebhooks }: Settlement): B
   if (!webhook?.isCertain) return problem
   return {
     ...problem,
-    detail: `${problem.detail}\nThe Pods behind the Service must be admitted by webhook ${webhook.name}, so they cannot restart.`,
+    detail: `${problem.detail}\nThe Pods behind the Service must be admitted by webhook ${webhook.name}, so they cannot restart once the last one has stopped.`,
     suggestedFix: `Exclude the namespace of these Pods from webhook ${webhook.name}, or keep a replica running on another node.`,
   }
 }

@@ -164,7 +164,11 @@ export function findRevisionBlocker(
   const { cluster } = capacity
   const [owner] = createPodOwner(workload.object)
   const denial = owner && findQuotaDenial(capacity, owner, [])
-  if (denial) return explainPodDenial(cluster, workload, denial)
+  if (denial) {
+    const { cause } = explainPodDenial(cluster, workload, denial)
+    const { kind, name } = cause.responsibleObject
+    return { cause: { ...cause, title: `${kind} ${name} blocks new ${owner.kind}s` } }
+  }
   if (replicaSetMutator === null) return null
   const { object, isCertain } = replicaSetMutator
   if (isCertain)

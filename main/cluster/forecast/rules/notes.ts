@@ -4,7 +4,7 @@ import { createLink, podKind, toLinkedObject } from '#main/cluster/model/index.t
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ForecastNote } from '#shared/ipc/index.ts'
 import { type Failure, mainOwner, referencesOf } from '#shared/kinds/index.ts'
-import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { at, isSet, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { autoscalerKind } from './autoscalers.ts'
 import { changedObject, hasFieldChanged } from './clusterSide.ts'
@@ -31,6 +31,7 @@ export function addNotes(settlement: Settlement, temporaryFailures: readonly Fai
     ...context.changes.flatMap(change => [
       ...findReverts(settlement, change),
       ...findLostClients(settlement, change),
+      ...findReplicaReset(settlement, change),
     ]),
   ]
   for (const note of notes) context.addNote(note)
@@ -123,6 +124,30 @@ function describeLostExposure(name: string, { before, after }: ObjectChange): st
   if (type === oldType || type === 'LoadBalancer') return null
   if (oldType === 'LoadBalancer') return `Service ${name} loses its load balancer`
   return oldType === 'NodePort' ? `Service ${name} loses its node ports` : null
+}
+
+/** Leaving `replicas` out of a manifest, as when an autoscaler takes over, resets it to the default. */
+function findReplicaReset({ after }: Settlement, change: ObjectChange): readonly ForecastNote[] {
+  const isSpecified = (object: KubeObject | null): boolean =>
+    listAt(object, 'metadata', 'managedFields').some(entry =>
+      isSet(entry, 'fieldsV1', 'f:spec', 'f:replicas'),
+    )
+  const count = numberAt(change.before, 'spec', 'replicas') ?? 0
+  const isReset =
+    count > 1 &&
+    at(change.after, 'spec', 'replicas') === 1 &&
+    listAt(change.after, 'metadata', 'managedFields').length > 0 &&
+    !isSpecified(change.after)
+  const resource = isReset && after.model.graph.get(after.linkTo(changedObject(change)).id)
+  if (!resource) return []
+  return [
+    {
+      code: 'interruption',
+      object: toLinkedObject(resource),
+      title: `${labelOf(resource)} drops from ${count} replicas to 1`,
+      detail: 'The manifest no longer sets spec.replicas, so it returns to the default.',
+    },
+  ]
 }
 
 function findReverts({ after }: Settlement, change: ObjectChange): readonly ForecastNote[] {

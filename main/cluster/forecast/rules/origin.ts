@@ -1,6 +1,7 @@
 /** Finds the change, and the field in it, that leads to a problem. */
 
 import { idOfObject, toUnlinkedObject } from '#main/cluster/diagnosis/index.ts'
+import { valueAt } from '#shared/diff/index.ts'
 import type { Break, BreakOrigin } from '#shared/ipc/index.ts'
 import {
   at,
@@ -32,7 +33,8 @@ const fieldPatterns: Readonly<Record<string, RegExp>> = {
   servicePort: /port/,
   scaledToZero: /replicas/,
   scheduling: /nodeSelector|nodeName|affinity|tolerations|taints|resources|topology|schedul|replicas/,
-  quota: /resources|replicas|hard/,
+  quota: /resources|replicas|hard|minReplicas/,
+  missingRequest: /resources|metrics|containers/,
   limitRange: /resources|limits/,
   podSecurity: /security|host/,
 }
@@ -90,7 +92,12 @@ function describeChange(
   const field = byRank.get(Math.max(...byRank.keys()))?.[0]
   if (before === null) return { path: field && isRelevant(field) ? field.path : [], summary: 'Created' }
   if (field === undefined) return { path: [], summary: 'Changed' }
-  const name = formatPath(field.path.slice(typeof field.path.at(-2) === 'number' ? -3 : -2))
+  // A new block, such as an affinity rule, is named as a whole.
+  const depth = field.path.findIndex(
+    (_, index) => valueAt(before, field.path.slice(0, index + 1)) === undefined,
+  )
+  const path = depth === -1 ? field.path : field.path.slice(0, depth + 1)
+  const name = formatPath(path.slice(typeof path.at(-2) === 'number' ? -3 : -2))
   if (field.after === undefined) return { path: field.path, summary: `${name} removed` }
   return { path: field.path, summary: field.before === undefined ? `${name} added` : `${name} changed` }
 }

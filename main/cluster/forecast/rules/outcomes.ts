@@ -1,4 +1,5 @@
 import {
+  type Diagnosis,
   type Explanation,
   idOfObject,
   listProblems,
@@ -143,7 +144,7 @@ export function* toBreaks(
         ]),
       ).values(),
     ]
-    const steps = listSteps(problem, members, failure)
+    const steps = listSteps(problem, members, failure, diagnosis)
     return {
       ...problem,
       ...(failure === undefined
@@ -207,19 +208,34 @@ function listSteps(
   { responsibleObject, code, chain }: ClusterProblem,
   outcomes: readonly Outcome[],
   failure: Failure | undefined,
+  diagnosis: Diagnosis,
 ): readonly BreakStep[] {
-  const chainIds = new Set(chain.map(idOfObject))
-  const steps = stepOrder.flatMap((type): BreakStep | [] => {
+  const steps: BreakStep[] = []
+  // Each step is chosen among the causes of the next, so that two failures with one root cause are not mixed.
+  let causeIds = failure === undefined ? [] : chain.map(idOfObject)
+  for (const type of stepOrder.toReversed()) {
     const members = outcomes.filter(outcome => outcome.type === type)
-    const outcome = members.find(({ resource }) => chainIds.has(resource.id)) ?? members[0]
-    return outcome === undefined ? [] : { object: toLinkedObject(outcome.resource), status: outcome.status }
-  })
+    const outcome =
+      causeIds.flatMap(id => members.find(({ resource }) => resource.id === id) ?? [])[0] ?? members[0]
+    if (outcome === undefined) continue
+    const { resource, status } = outcome
+    steps.unshift({ object: toLinkedObject(resource), status })
+    causeIds = [
+      ...(diagnosis.explain(resource)?.chain ?? []).map(idOfObject),
+      ...resource.links.map(({ id }) => id),
+      resource.id,
+      ...causeIds,
+    ]
+  }
   if (failure !== undefined)
     steps.push({
       object: failure.responsibleObject,
       status: failureStatuses[failure.code] ?? 'Cannot be evaluated',
     })
-  if (steps.some(({ object }) => idOfObject(object) === idOfObject(responsibleObject))) return steps
+  const responsibleId = idOfObject(responsibleObject)
+  const isShown = steps.some(({ object }) => idOfObject(object) === responsibleId)
+  // If several workloads fail for one reason, each is as much the cause as the one that is shown.
+  if (isShown || outcomes.some(({ resource }) => resource.id === responsibleId)) return steps
   return [
     {
       object: responsibleObject,
@@ -231,7 +247,7 @@ function listSteps(
 
 const causeStatuses: Readonly<Record<string, string>> = {
   key: 'Key not found',
-  quota: 'Denies new Pods',
+  quota: 'Denies requests',
   limitRange: 'Denies new Pods',
   podSecurity: 'Denies new Pods',
   policy: 'Denies requests',
@@ -243,5 +259,6 @@ const causeStatuses: Readonly<Record<string, string>> = {
   webhook: 'Blocks new Pods',
   finalizer: 'No ready Pod',
   unreadyPod: 'Not ready',
+  ambiguousSelector: 'Not scaled',
   webhookRecovery: 'Blocks new Pods while down',
 }

@@ -1,6 +1,7 @@
 import { byId, isUnhealthy } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { Risks } from '#shared/ipc/index.ts'
+import { at } from '#shared/kube/index.ts'
 import { Capacity } from './capacity.ts'
 import { ClusterSide } from './clusterSide.ts'
 import { ForecastContext, type ForecastInput, notPredicted } from './context.ts'
@@ -8,7 +9,7 @@ import { findDeployBlocker, findFinishBlocker } from './nextPod.ts'
 import { type Outcome, observedCodes, toBreaks } from './outcomes.ts'
 import { findUnrecoverable } from './recovery.ts'
 import { findReplacementBlocker } from './rollout.ts'
-import { listWorkloads, readWorkload } from './workloads.ts'
+import { listWorkloads, readWorkload, type Workload } from './workloads.ts'
 
 /** What would fail at a workload's next Pod replacement or deploy. */
 export function* findWorkloadRisks(
@@ -24,7 +25,8 @@ export function* findWorkloadRisks(
   const deploy = checksDeploy ? findDeployBlocker(capacity.cluster, workload) : null
   const outcomes: Outcome[] = []
   // Without a surge Pod, a replacement can use the room that the old Pod leaves.
-  const fatal = replacement && (yield* findReplacementBlocker(capacity, workload, false))
+  const current = replacement && findPausedRevision(capacity.cluster, workload)
+  const fatal = replacement && (yield* findReplacementBlocker(capacity, current ?? workload, false))
   if (fatal !== null)
     outcomes.push({
       type: resource.kind.kind === 'CronJob' ? 'run' : 'replace',
@@ -33,13 +35,24 @@ export function* findWorkloadRisks(
       explain: () => fatal,
     })
   else if (replacement !== null)
-    outcomes.push({ type: 'surge', resource, status: 'No room for a surge Pod', explain: () => replacement })
+    outcomes.push({
+      type: 'surge',
+      resource,
+      status: current ? 'Stalls when resumed' : 'Next rollout stalls',
+      explain: () => replacement,
+    })
   if (deploy !== null)
     outcomes.push({ type: 'deploy', resource, status: 'Updates are denied', explain: () => deploy })
   const finish = checksDeploy ? findFinishBlocker(capacity.cluster, workload) : null
   if (finish !== null)
     outcomes.push({ type: 'finish', resource, status: 'Pods keep their finalizer', explain: () => finish })
   return outcomes
+}
+
+/** A paused Deployment replaces its Pods from the template of their ReplicaSet. */
+function findPausedRevision(cluster: ClusterSide, { object, pods: [pod] }: Workload): Workload | undefined {
+  const owner = at(object, 'spec', 'paused') === true ? pod?.owners[0] : undefined
+  return owner?.kind.kind === 'ReplicaSet' ? readWorkload(cluster, owner.id) : undefined
 }
 
 /** Whether a risk keeps new Pods from starting. */

@@ -74,18 +74,21 @@ export function withBlocker(rollout: Rollout, blocker: Explanation | null): Roll
 /** Replicas are alike, so a few show whether all can be replaced. */
 const maxReplacedPods = 3
 
-/** Why a restart of the workload, or its next run, would not finish. Does not change `capacity`. */
+/**
+ * Why a restart of the workload, or its next run, would not finish. Does not change `capacity`.
+ * @param isRollout false to replace the Pods one by one, without a new revision or a surge Pod
+ */
 export function* findReplacementBlocker(
   capacity: Capacity,
   workload: Workload,
-  maySurge = true,
+  isRollout = true,
 ): Steps<Explanation | null> {
   const { cluster } = capacity
   if (getDesiredCount(workload.object) === 0) return null
   const { resource } = workload
   const next = checkNextPod(cluster, workload, cluster.context.findChange(resource.id) !== undefined)
   if (next.isProvisional) return null
-  const strategy = { ...getStrategy(cluster, workload, next.pod), ...(!maySurge && { maxSurge: 0 }) }
+  const strategy = { ...getStrategy(cluster, workload, next.pod), ...(!isRollout && { maxSurge: 0 }) }
   const listResources = (pod: unknown): unknown =>
     listAt(pod, 'spec', 'containers').map(item => fieldsOf(at(item, 'resources')))
   const outdated = strategy.members.filter(
@@ -99,14 +102,13 @@ export function* findReplacementBlocker(
   if (resource.kind.kind === 'CronJob')
     for (const pod of listOwnedPods(cluster.model, resource)) fork.stop(pod)
   if (strategy.desired === 0) return workload.pods.some(isServingPod) ? explainNoNodes(workload) : null
-  // A Deployment with Pods has a ReplicaSet that replaces them. `findDeployBlocker` reports its next rollout.
-  const denial = workload.pods.length === 0 ? next.explainDenied('createReplicaSet') : null
+  // A Deployment with Pods has a ReplicaSet that replaces them. `findDeployBlocker` reports a denied new one.
+  const hasReplicaSet = resource.kind.kind === 'Deployment' && workload.pods.length > 0
+  const denial = hasReplicaSet ? null : next.explainDenied('createReplicaSet')
+  const revisionBlocker = hasReplicaSet && !isRollout ? null : findRevisionBlocker(capacity, workload, next)
   return yield* finishRollout(
     fork,
-    withBlocker(
-      { workload, next, strategy, outdated },
-      denial ?? findRevisionBlocker(capacity, workload, next),
-    ),
+    withBlocker({ workload, next, strategy, outdated }, denial ?? revisionBlocker),
   )
 }
 

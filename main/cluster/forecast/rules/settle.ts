@@ -57,7 +57,7 @@ export function* settle(
   const finish = function* (ready: readonly Rollout[]): Steps<void> {
     for (const rollout of yield* finishUnblocked(capacity, ready)) {
       const blocker = yield* finishRollout(capacity, rollout)
-      if (blocker !== null) blockers.set(rollout.workload.resource.id, blocker)
+      if (blocker !== null) blockers.set(rollout.workload.resource.id, withSharedCause(blocker))
     }
   }
   for (const pod of rollouts.flatMap(({ strategy }) => strategy.surplus)) capacity.stop(pod)
@@ -92,6 +92,14 @@ export function* settle(
     .filter(([id, { denial }]) => denial !== null || isStuck(id))
     .map(([, eviction]) => eviction)
   return { ...applied, ...result, before, during, rollouts, blockers, awaitedWebhooks, heldEvictions }
+}
+
+/** The workloads that no node fits for the same reasons are one problem, as after a drain. */
+function withSharedCause(blocker: Explanation): Explanation {
+  const { code, title, detail } = blocker.cause
+  return code === 'scheduling'
+    ? { ...blocker, cause: { ...blocker.cause, id: `${code}|${title}|${detail}` } }
+    : blocker
 }
 
 /** The state in which these rollouts have stopped every Pod that they may, and started none. */
