@@ -77,15 +77,18 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
     if (object.kind === 'Pod' && at(volume, 'ephemeral') !== undefined)
       add('mounts', kinds.volumeClaim, { name: `${object.metadata.name}-${textAt(volume, 'name')}` })
     const isTokenVolume = textAt(volume, 'name').startsWith('kube-api-access-')
-    for (const source of listAt(volume, 'projected', 'sources')) {
+    const sources = listAt(volume, 'projected', 'sources')
+    // With several sources, a subPath can come from any of them.
+    const sourceUsage = sources.length === 1 ? { ...usage, subPathKeys } : usage
+    for (const source of sources) {
       // Every Pod gets the cluster's CA this way, and the control plane restores that ConfigMap.
       if (
         isTokenVolume &&
         /^(kube-root|openshift-service)-ca\.crt$/.test(textAt(source, 'configMap', 'name'))
       )
         continue
-      add('mounts', kinds.configMap, at(source, 'configMap'), 'name', usage)
-      add('mounts', kinds.secret, at(source, 'secret'), 'name', usage)
+      add('mounts', kinds.configMap, at(source, 'configMap'), 'name', sourceUsage)
+      add('mounts', kinds.secret, at(source, 'secret'), 'name', sourceUsage)
     }
   }
   for (const container of containers) {

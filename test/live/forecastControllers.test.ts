@@ -83,6 +83,13 @@ it.each([
     'Deployment web in NAMESPACE could not start new Pods',
   ],
   [
+    'daemon-set-controller',
+    'CREATE',
+    'controllerrevisions',
+    (namespace: string) => ({ ...deployment(`${namespace}/agent`), kind: 'DaemonSet' }),
+    'DaemonSet agent in NAMESPACE could not start new Pods',
+  ],
+  [
     'kube-scheduler',
     'CREATE',
     'pods/binding',

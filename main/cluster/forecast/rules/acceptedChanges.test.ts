@@ -2,9 +2,16 @@
 
 import { expect, it } from 'vitest'
 import { runSteps } from '#shared/async/index.ts'
-import type { KubeObject } from '#shared/kube/index.ts'
+import { at, type KubeObject } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
-import { binding, policy, rule } from '#test/support/admission/traceCluster.ts'
+import {
+  binding,
+  mutatingBinding,
+  mutatingPolicy,
+  policy,
+  rule,
+  webhooks,
+} from '#test/support/admission/traceCluster.ts'
 import { withField } from '#test/support/forecast/edits.ts'
 import { createForecastInput, namespaceWithAccount, node, running } from '#test/support/forecastInput.ts'
 import { container, object } from '#test/support/platform/objects.ts'
@@ -37,6 +44,11 @@ const job = (): KubeObject[] =>
     ).replaceAll('apps/v1', 'batch/v1'),
   )
 
+const injector = webhooks('Mutating', 'inject', {
+  name: 'inject.example.com',
+  rules: [rule({ apiGroups: [''], operations: ['CREATE'], resources: ['pods'] })],
+})
+
 it('reports a subPath that loses its key, but not one that never had it', () => {
   const settings = object('v1', 'ConfigMap', 'shop/settings', { data: { 'app.conf': 'a', other: 'b' } })
   const mounting = (subPath: string) =>
@@ -51,6 +63,14 @@ it('reports a subPath that loses its key, but not one that never had it', () => 
   expect(forecast([settings], create(wrong[0]))).toEqual(['gap'])
   expect(forecast([...wrong, settings], newImage(wrong[0]))).toEqual([])
   expect(forecast([...right, settings], set(settings, 'data.other', 'c'))).toEqual([])
+  const volume = 'spec.template.spec.volumes.0'
+  const renamed = create(withField(settings, ['metadata', 'name'], 'settings-2'))
+  expect(
+    forecast([...wrong, settings], renamed, set(wrong[0], `${volume}.configMap.name`, 'settings-2')),
+  ).toEqual([])
+  const projected = { name: 'settings', projected: { sources: [{ configMap: { name: 'settings' } }] } }
+  const objects = [set(right[0], volume, projected).after!, ...right.slice(1), settings]
+  expect(forecast(objects, set(settings, 'data', { other: 'b' }))).toEqual(['later key'])
 })
 
 it('checks the requests and the bounds of an autoscaler', () => {
@@ -72,20 +92,25 @@ it('checks the requests and the bounds of an autoscaler', () => {
     set(web[0], 'spec.template.spec.containers.1', { ...container, name: 'log', ...fields })
   expect(forecast(objects, addSidecar({}))).toEqual(['now missingRequest'])
   expect(forecast(web, addSidecar({}))).toEqual([])
+  expect(forecast([...objects, injector], addSidecar({}))).not.toContain('now missingRequest')
   expect(forecast(objects, addSidecar({ resources: { limits: { cpu: '1' } } }))).toEqual([])
   expect(forecast(objects, set(autoscaler, 'spec.metrics.0.resource.name', 'memory'))).toEqual([
     'now missingRequest',
   ])
   expect(forecast(objects, set(autoscaler, 'spec.minReplicas', 10))).toEqual(['now quota'])
   expect(forecast(objects, set(autoscaler, 'spec.minReplicas', 3))).toEqual([])
+  const spec = { minAvailable: 1, selector: { matchLabels: { app: 'web' } } }
+  const budget = object('policy/v1', 'PodDisruptionBudget', 'shop/web', { spec })
+  const single = { ...autoscaler.spec!, minReplicas: 1, maxReplicas: 1 }
+  expect(forecast([...objects, budget], set(autoscaler, 'spec', single))).toEqual(['later disruptionBudget'])
   const renamed = create(withField(autoscaler, ['metadata', 'name'], 'renamed'))
   expect(forecast(objects, renamed)).toEqual(['now ambiguousSelector'])
   expect(forecast(objects, renamed, { before: autoscaler, after: null })).toEqual([])
 })
 
 it('cannot tell where the second user of a ReadWriteOnce volume is scheduled', () => {
-  const using = (options: object) => [
-    ...running('Deployment', 'shop/web', ['n1'], {
+  const using = (options: object, nodes = ['n1']) => [
+    ...running('Deployment', 'shop/web', nodes, {
       ...options,
       pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
     }),
@@ -99,6 +124,10 @@ it('cannot tell where the second user of a ReadWriteOnce volume is scheduled', (
   expect(forecast(rolling, newImage(rolling[0]!))).toEqual(['gap'])
   expect(forecast(recreated, newImage(recreated[0]!))).toEqual([])
   expect(forecast(recreated, set(recreated[0]!, 'spec.replicas', 2))).toEqual(['gap'])
+  expect(forecast(rolling, set(rolling[0]!, 'metadata.labels', { team: 'a' }))).toEqual([])
+  const shared = using({}, ['n1', 'n1'])
+  const deletions = shared.filter(({ kind }) => kind === 'Pod').map(before => ({ before, after: null }))
+  expect(forecast(shared, ...deletions)).toEqual(['gap'])
 })
 
 it('notices a Service that loses its exposure or gains other Pods', () => {
@@ -156,7 +185,14 @@ it.each([
   const spec = { ...limit, selector: { matchLabels: { part: 'shop' } } }
   const budget = object('policy/v1', 'PodDisruptionBudget', 'shop/web', { spec })
   expect(forecast([...web, ...job()], create(budget))).toEqual(expected)
-  expect(forecast([...web, budget], create(job()[0]!))).toEqual(expected)
+  const [migration] = job() as [KubeObject]
+  expect(forecast([...web, budget], create(migration))).toEqual(expected)
+  expect(
+    forecast([...web, budget], create(set(migration, 'spec.ttlSecondsAfterFinished', 0).after!)),
+  ).toEqual([])
+  const jobTemplate = { spec: { template: at(migration, 'spec', 'template') } }
+  const nightly = object('batch/v1', 'CronJob', 'shop/nightly', { spec: { schedule: '@daily', jobTemplate } })
+  expect(forecast([...web, budget], create(nightly))).toEqual(expected)
 })
 
 it.each([
@@ -219,8 +255,45 @@ it.each([
   ['DELETE', 'pods', 'oldObject.status.podIP == ""', ['gap']],
   ['CREATE', 'pods/*', 'object.spec.containers.size() > 0', ['later policy']],
   ['CREATE', 'pods/binding', 'object.target.kind == "Node"', []],
+  ['CREATE', 'pods/binding', 'object.target.name.startsWith("n")', ['gap', 'gap']],
 ])('traces %s of %s with %s as its controller', (operation, resource, expression, expected) => {
   expect(forecast([...web, ...job()], ...deny(operation, resource, expression).map(create))).toEqual(expected)
+})
+
+it('does not hold an unknown sidecar against the Pod that is deleted', () => {
+  const needsProxy = deny('DELETE', 'pods', 'oldObject.spec.containers.exists(c, c.name == "proxy")')
+  expect(forecast([...web, ...needsProxy], newImage(web[0]))).toEqual(['now policy'])
+  expect(forecast([...web, ...needsProxy, injector], newImage(web[0]))).toEqual(['gap'])
+})
+
+it.each(['StatefulSet', 'DaemonSet'])('needs the ControllerRevisions of a %s', kind => {
+  const objects = running(kind, 'shop/db', ['n1', 'n2'])
+  const needsLabel = (key: string) =>
+    deny('CREATE', 'controllerrevisions', `"${key}" in object.metadata.labels`)
+  expect(forecast(objects, ...needsLabel('team').map(create))).toEqual(['later policy'])
+  expect(forecast([...objects, ...needsLabel('team')], newImage(objects[0]))).toEqual(['now policy'])
+  expect(forecast([...objects, ...needsLabel('app')], newImage(objects[0]))).toEqual([])
+})
+
+it.each([
+  ['app', ['later mutationLoop']],
+  ['part', []],
+])('checks a mutation of the Pod label %s against the selector', (key, expected) => {
+  const expression = `[JSONPatch{op: "add", path: "/metadata/labels/${key}", value: "other"}]`
+  const matchConstraints = {
+    resourceRules: [rule({ apiGroups: [''], operations: ['CREATE'], resources: ['pods'] })],
+  }
+  const mutation = [mutatingPolicy('label', expression, { matchConstraints }), mutatingBinding('label')]
+  expect(forecast(web, ...mutation.map(create))).toEqual(expected)
+})
+
+it.each([
+  [60, ['now deadline']],
+  [2 ** 31, []],
+])('checks a deadline of %i seconds for a running Job', (seconds, expected) => {
+  const [stored, ...pods] = job() as [KubeObject]
+  const started = withField(stored, ['status'], { active: 1, startTime: '2000-01-01T00:00:00Z' })
+  expect(forecast([started, ...pods], set(started, 'spec.activeDeadlineSeconds', seconds))).toEqual(expected)
 })
 
 it('keeps the Pods that a controller may not delete or scale away', () => {

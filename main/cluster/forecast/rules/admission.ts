@@ -39,6 +39,8 @@ export type ControllerRequest =
   | 'retireReplicaSet'
   /** Follows a planned change of the replica count. */
   | 'resizeReplicaSet'
+  /** Records a new template of a StatefulSet or DaemonSet. Without it, their controllers do nothing. */
+  | 'createControllerRevision'
   | 'bindPod'
   | 'deletePod'
   /** Removes the finalizer with which a Job tracks its Pod. */
@@ -59,6 +61,8 @@ export interface AdmissionAnswer {
   readonly unknownMutators: readonly string[]
   /** The other requests that are certain to be denied. Only for a `pod` question. */
   readonly otherDenials?: Readonly<Partial<Record<ControllerRequest, Denial>>>
+  /** What changes a Pod label that the workload selects by, so that the controller creates more endlessly. */
+  readonly selectorMutator?: LinkedObject | null
   /** What changes the template of a Deployment's new ReplicaSet, so that the controller creates more endlessly. */
   readonly replicaSetMutator: { readonly object: LinkedObject; readonly isCertain: boolean } | null
 }

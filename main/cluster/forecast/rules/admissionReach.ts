@@ -9,9 +9,11 @@ import { admissionGroup } from '#shared/policy/audit/clusterState.ts'
 import { type ClusterSide, changedObject, hasFieldChanged } from './clusterSide.ts'
 import { controllerKinds } from './workloads.ts'
 
-/** The resources between a workload and its Pods. */
-const podOwners: Readonly<Record<string, readonly string[]>> = {
+/** The resources that a workload's controller writes, apart from Pods and claims. */
+const ownedResources: Readonly<Record<string, readonly string[]>> = {
   Deployment: ['replicasets'],
+  StatefulSet: ['controllerrevisions'],
+  DaemonSet: ['controllerrevisions'],
   CronJob: ['jobs'],
 }
 
@@ -30,8 +32,16 @@ export function findAffectedKinds(cluster: ClusterSide, change: ObjectChange): r
 }
 
 function mayMatch(rules: unknown, { kind }: Kind): boolean {
-  return [`${kind.toLowerCase()}s`, ...(podOwners[kind] ?? []), 'pods', 'persistentvolumeclaims'].some(
-    resource => mayMatchResource(readRules(rules), resource, ''),
+  const parsed = readRules(rules)
+  const resources = [
+    `${kind.toLowerCase()}s`,
+    ...(ownedResources[kind] ?? []),
+    'pods',
+    'persistentvolumeclaims',
+  ]
+  return (
+    resources.some(resource => mayMatchResource(parsed, resource, '')) ||
+    mayMatchResource(parsed, 'pods', 'binding')
   )
 }
 

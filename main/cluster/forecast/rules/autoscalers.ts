@@ -3,10 +3,11 @@
 import { createExplanation } from '#main/cluster/diagnosis/index.ts'
 import { type GraphResource, internKind, linkByName } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { at, fieldsOf, isSet, listAt, numberAt, textAt } from '#shared/kube/index.ts'
+import { at, fieldsOf, getListError, isSet, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
 import type { Outcome } from './outcomes.ts'
+import type { Rollout } from './rollout.ts'
 import { isControllerKind, labelOf, readWorkload } from './workloads.ts'
 
 export const autoscalerKind = internKind({ group: 'autoscaling', kind: 'HorizontalPodAutoscaler' })
@@ -73,7 +74,7 @@ export function findRivalAutoscalers(before: ClusterSide, after: ClusterSide): r
 export function findBlindAutoscalers(
   before: ClusterSide,
   after: ClusterSide,
-  rolledOut: readonly GraphResource[],
+  rollouts: readonly Rollout[],
 ): readonly Outcome[] {
   const losesRequest = (workload: GraphResource): boolean =>
     ['cpu', 'memory'].some(
@@ -81,7 +82,8 @@ export function findBlindAutoscalers(
     )
   const autoscalers = new Set([
     ...before.context.changes.flatMap(change => findAutoscaler(after, change) ?? []),
-    ...rolledOut
+    ...rollouts
+      .map(({ workload }) => workload.resource)
       .filter(losesRequest)
       .flatMap(workload => after.model.findReferrers(workload, autoscalerKind).resources),
   ])
@@ -90,12 +92,27 @@ export function findBlindAutoscalers(
     const known = old === undefined ? [] : listUnmeasured(before, old)
     const name = listUnmeasured(after, resource).find(item => !known.includes(item))
     if (name === undefined) return []
+    const rollout = rollouts.find(({ workload }) => workload.resource.id === findTarget(after, resource)?.id)
+    if (rollout !== undefined && mayGetRequests(after, rollout)) {
+      after.context.gaps.add(
+        `${labelOf(resource)} needs a ${name} request in every container. Could not check whether a webhook or a LimitRange adds it.`,
+      )
+      return []
+    }
     const explanation = createExplanation('missingRequest', resource, {
       title: `${labelOf(resource)} could not scale on ${name}`,
       detail: `A utilization target needs a ${name} request in every container, including sidecars.`,
     })
     return { type: 'other', resource, status: `No ${name} utilization`, explain: () => explanation }
   })
+}
+
+function mayGetRequests({ model }: ClusterSide, { next, workload }: Rollout): boolean {
+  const { namespace } = workload.resource
+  return (
+    next.unknownMutators.length > 0 ||
+    getListError(model.sources.readKind('', 'LimitRange', { namespace })) !== null
+  )
 }
 
 /** The resources whose utilization the autoscaler needs, and cannot compute. */

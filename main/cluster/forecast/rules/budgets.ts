@@ -1,11 +1,21 @@
 /** Predicts which evictions PodDisruptionBudgets hold back. */
 
 import { createExplanation } from '#main/cluster/diagnosis/index.ts'
-import { type GraphResource, internKind, toPodOutline } from '#main/cluster/model/index.ts'
+import { type GraphResource, internKind, type Link, toPodOutline } from '#main/cluster/model/index.ts'
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { evaluateEviction, getDisruptionsAllowed } from '#shared/apiserver/eviction/pdb.ts'
 import { namespaceOf, selectorAt } from '#shared/kinds/index.ts'
-import { at, isSet, matchesLabels, scaleCount, stringMapAt, type Target, toRef } from '#shared/kube/index.ts'
+import {
+  at,
+  isSet,
+  type KubeObject,
+  matchesLabels,
+  numberAt,
+  scaleCount,
+  stringMapAt,
+  type Target,
+  toRef,
+} from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { type ClusterSide, changedObject } from './clusterSide.ts'
 import type { Outcome } from './outcomes.ts'
@@ -13,7 +23,8 @@ import { isActivePod, isServingPod, labelOf } from './workloads.ts'
 
 export const pdbKind = internKind({ group: 'policy', kind: 'PodDisruptionBudget' })
 
-const unscalableKinds: readonly string[] = ['batch/Job', 'apps/DaemonSet']
+const unscalableKinds: readonly string[] = ['batch/Job', 'batch/CronJob', 'apps/DaemonSet']
+const shortTtlSeconds = 600
 
 export interface HeldEviction {
   readonly pdb: Target
@@ -57,12 +68,27 @@ function withDerivedStatus(cluster: ClusterSide, pdb: Target, assumeReady: boole
 function findSyncFailure(cluster: ClusterSide, pdb: Target): object | undefined {
   const { spec } = pdb.object
   if (!isSet(spec, 'maxUnavailable') && typeof at(spec, 'minAvailable') !== 'string') return undefined
+  // A CronJob keeps the Pods of its last runs.
   const owner = selectPods(cluster, pdb)
-    .flatMap(({ pod, owners }) => (pod?.hasController ? owners.slice(0, 1) : []))
-    .find(({ kind }) => unscalableKinds.includes(kind.key))
+    .flatMap((item): Link | GraphResource | [] => {
+      if (item.kind.key === 'batch/CronJob') return item
+      return (item.pod?.hasController && item.owners[0]) || []
+    })
+    .find(item => unscalableKinds.includes(item.kind.key) && !isShortLived(cluster.readNamed(item)))
   if (owner === undefined) return undefined
   const message = `it selects Pods of ${labelOf(owner)}, which has no scale subresource`
   return { disruptionsAllowed: 0, conditions: [{ reason: 'SyncFailed', message }] }
+}
+
+/** Whether a Job and its Pods are deleted soon after they finish. */
+function isShortLived(workload: KubeObject | undefined): boolean {
+  const spec = at(workload, 'spec', 'jobTemplate', 'spec') ?? workload?.spec
+  return (
+    (numberAt(spec, 'ttlSecondsAfterFinished') ?? Infinity) <= shortTtlSeconds ||
+    Object.entries(workload?.metadata.annotations ?? {}).some(
+      ([key, value]) => key.endsWith('/hook-delete-policy') && /hook-?succeeded/i.test(value),
+    )
+  )
 }
 
 function selectPods(cluster: ClusterSide, { object, ref }: Target): readonly GraphResource[] {
@@ -120,7 +146,7 @@ export function findUnsatisfiableBudgets(cluster: ClusterSide, namespace: string
   const isAffected = (pdb: Target): boolean =>
     changed.some(
       object =>
-        object.kind === pdbKind.kind ||
+        [pdbKind.kind, 'HorizontalPodAutoscaler'].includes(object.kind) ||
         matchesLabels(
           selectorAt(pdb.object, 'spec', 'selector') ?? [],
           stringMapAt(getWorkloadTemplate(object), 'metadata', 'labels') ?? {},

@@ -18,6 +18,7 @@ import {
   webhookResponses,
 } from './context.ts'
 import { findOrphanedFinalizers, findStorageInUse } from './finalizers.ts'
+import { findExpiredJobs } from './halts.ts'
 import { compareLinks } from './links.ts'
 import { addNotes } from './notes.ts'
 import { withOrigin } from './origin.ts'
@@ -51,12 +52,9 @@ export function* forecastChange(
     ...links.broken,
     ...findAbandonedClients(settlement),
     ...findStorageInUse(settlement),
-    ...findBlindAutoscalers(
-      before,
-      after,
-      settlement.rollouts.map(({ workload }) => workload.resource),
-    ),
+    ...findBlindAutoscalers(before, after, settlement.rollouts),
     ...findRivalAutoscalers(before, after),
+    ...findExpiredJobs(after),
     ...(finalizers.now ?? []),
   ]
   const later = [
@@ -156,7 +154,7 @@ function compareBudgets({ before, after, blockers }: Settlement): readonly Outco
   const links = before.context.changes.map(change => before.linkTo(changedObject(change)))
   const namespaces = new Set(
     links
-      .filter(({ kind }) => isControllerKind(kind) || kind.group === 'policy')
+      .filter(({ kind }) => isControllerKind(kind) || ['policy', 'autoscaling'].includes(kind.group))
       .map(({ namespace }) => namespace),
   )
   return [...namespaces]

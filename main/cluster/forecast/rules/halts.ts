@@ -4,8 +4,9 @@ import { createExplanation, type Explanation } from '#main/cluster/diagnosis/ind
 import { nodeNameOf } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { kinds } from '#shared/kinds/index.ts'
-import { at, listAt, numberAt } from '#shared/kube/index.ts'
-import type { ClusterSide } from './clusterSide.ts'
+import { at, listAt, numberAt, timeAt } from '#shared/kube/index.ts'
+import { type ClusterSide, hasFieldChanged } from './clusterSide.ts'
+import type { Outcome } from './outcomes.ts'
 import { explainNoNodes, type Rollout } from './rollout.ts'
 import { isUnreachable } from './strategies.ts'
 import { isServingPod, labelOf, type Workload } from './workloads.ts'
@@ -90,5 +91,24 @@ function findJobFailure(
   return createExplanation('backoffLimit', resource, {
     title: `${labelOf(resource)} would fail`,
     detail: `A removed Pod counts as a failure, and backoffLimit is ${limit}.`,
+  })
+}
+
+/** The running Jobs whose new deadline has already passed. */
+export function findExpiredJobs(cluster: ClusterSide): readonly Outcome[] {
+  const { changes, input } = cluster.context
+  return changes.flatMap((change): Outcome | [] => {
+    const { before, after } = change
+    if (after?.kind !== 'Job' || !hasFieldChanged(change, 'spec', 'activeDeadlineSeconds')) return []
+    const resource = cluster.model.graph.get(cluster.linkTo(after).id)
+    const seconds = numberAt(after, 'spec', 'activeDeadlineSeconds') ?? Infinity
+    const isRunning = (numberAt(before, 'status', 'active') ?? 0) > 0 && at(after, 'spec', 'suspend') !== true
+    if (!resource || !isRunning || timeAt(before, 'status', 'startTime') + seconds * 1000 > input.now)
+      return []
+    const explanation = createExplanation('deadline', resource, {
+      title: `${labelOf(resource)} would fail`,
+      detail: 'It has already run for longer than activeDeadlineSeconds.',
+    })
+    return { type: 'other', resource, status: 'Deadline exceeded', explain: () => explanation }
   })
 }

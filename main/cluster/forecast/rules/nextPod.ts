@@ -32,6 +32,7 @@ const requestLabels: Readonly<Record<ControllerRequest, string>> = {
   createReplicaSet: 'new ReplicaSets',
   retireReplicaSet: 'ReplicaSet updates',
   resizeReplicaSet: 'ReplicaSet updates',
+  createControllerRevision: 'new ControllerRevisions',
   bindPod: 'Pod bindings',
   deletePod: 'Pod deletions',
   finishPod: 'Pod updates',
@@ -73,6 +74,7 @@ export function checkNextPod(cluster: ClusterSide, workload: Workload, readsSecr
   const explainDenied = (request: ControllerRequest): Explanation | null =>
     explainOtherDenial(workload, answer, request)
   const startBlocker =
+    explainSelectorMutation(answer?.selectorMutator ?? null) ??
     explainDenied('bindPod') ??
     findMissingReference(cluster, pod, readsSecrets) ??
     findMissingSubPath(cluster, workload, readsSecrets) ??
@@ -87,6 +89,14 @@ export function checkNextPod(cluster: ClusterSide, workload: Workload, readsSecr
     unknownMutators,
     replicaSetMutator,
   }
+}
+
+function explainSelectorMutation(mutator: LinkedObject | null): Explanation | null {
+  if (mutator === null) return null
+  return createExplanation('mutationLoop', mutator, {
+    title: `${mutator.kind} ${mutator.name} changes a label in the selector of new Pods`,
+    detail: 'The controller does not recognize the changed Pods, and creates new ones endlessly.',
+  })
 }
 
 export function explainPodDenial(
@@ -115,6 +125,7 @@ export function findDeployBlocker(cluster: ClusterSide, workload: Workload): Exp
   const answer = ask(cluster, 'pod', workload)
   return (
     explainOtherDenial(workload, answer, 'createReplicaSet') ??
+    explainOtherDenial(workload, answer, 'createControllerRevision') ??
     explainOtherDenial(workload, answer, 'retireReplicaSet') ??
     explainOtherDenial(workload, answer, 'deletePod')
   )

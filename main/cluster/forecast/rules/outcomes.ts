@@ -254,7 +254,7 @@ const causeStatuses: Readonly<Record<string, string>> = {
   scaledToZero: 'Scaled to 0',
   networkPolicy: 'Blocks traffic',
   volume: 'Unavailable',
-  mutationLoop: 'Mutates ReplicaSets',
+  mutationLoop: 'Causes a loop',
   stopped: 'No ready Pod',
   webhook: 'Blocks new Pods',
   finalizer: 'No ready Pod',

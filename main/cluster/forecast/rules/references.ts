@@ -3,7 +3,7 @@ import { createLink, type Link, pvcKind, secretKind } from '#main/cluster/model/
 import { getOrCreate } from '#shared/async/index.ts'
 import { referencesOf } from '#shared/kinds/index.ts'
 import { type Fields, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
-import type { ClusterSide } from './clusterSide.ts'
+import { ClusterSide } from './clusterSide.ts'
 import { areKeysExpected, isExpected } from './expected.ts'
 import { isBuiltInObject } from './removals.ts'
 import { labelOf, type Workload } from './workloads.ts'
@@ -60,16 +60,20 @@ export function findMissingSubPath(
   if (side === 'before') return null
   const change = context.findChange(resource.id)
   const stored = change === undefined ? workload : change.before
-  const oldReferences = stored === null ? [] : referencesOf(stored)
+  // The old reference can have another name, as when kustomize appends a hash.
+  const wasMissing = (key: string): boolean =>
+    (stored === null ? [] : referencesOf(stored)).some(old => {
+      const link = createLink(model, old)
+      const object =
+        old.subPathKeys?.includes(key) &&
+        (context.findChange(link.id)?.before ?? readData(new ClusterSide(context), link, readsSecrets))
+      return object && !hasKey(object, key)
+    })
   for (const reference of referencesOf(workload)) {
     if (reference.isOptional || reference.subPathKeys === undefined) continue
     const link = createLink(model, reference)
-    const dataChange = context.findChange(link.id)
-    const object = (change ?? dataChange) && readData(cluster, link, readsSecrets)
+    const object = (change ?? context.findChange(link.id)) && readData(cluster, link, readsSecrets)
     if (object === undefined) continue
-    const wasMissing = (key: string): boolean =>
-      !hasKey(dataChange?.before ?? object, key) &&
-      oldReferences.some(old => old.name === link.name && old.subPathKeys?.includes(key))
     const key = reference.subPathKeys.find(item => !hasKey(object, item) && !wasMissing(item))
     if (key === undefined || areKeysExpected(cluster, link)) continue
     const message = 'The subPath mount would be an empty directory instead of a file.'

@@ -21,6 +21,8 @@ export interface Rollout {
   readonly runtimeLabels?: readonly Labels[]
   /** Why the controller does not go on, whatever its next Pod is. */
   readonly halt?: Explanation | null
+  /** True for a future restart. What depends on the scheduler's choice then is not a gap today. */
+  readonly isHypothetical?: boolean
 }
 
 const maxNewPods = 500
@@ -28,10 +30,10 @@ const maxNewPods = 500
 /** Stops and starts Pods in `capacity` until the rollout is complete or stuck. Returns why it is stuck. */
 export function* finishRollout(
   capacity: Capacity,
-  { workload, next, strategy, outdated, runtimeLabels = [], halt = null }: Rollout,
+  { workload, next, strategy, outdated, runtimeLabels = [], halt = null, isHypothetical = false }: Rollout,
 ): Steps<Explanation | null> {
   const { desired, maxSurge, maxUnavailable, members } = strategy
-  const claims = new ClaimChecker(capacity, workload)
+  const claims = new ClaimChecker(capacity, workload, isHypothetical)
   const old = [...outdated]
   const outdatedSet = new Set(outdated)
   const current = members.filter(pod => !outdatedSet.has(pod)).map(outlineOf)
@@ -108,7 +110,7 @@ export function* findReplacementBlocker(
   const revisionBlocker = hasReplicaSet && !isRollout ? null : findRevisionBlocker(capacity, workload, next)
   return yield* finishRollout(
     fork,
-    withBlocker({ workload, next, strategy, outdated }, denial ?? revisionBlocker),
+    withBlocker({ workload, next, strategy, outdated, isHypothetical: true }, denial ?? revisionBlocker),
   )
 }
 

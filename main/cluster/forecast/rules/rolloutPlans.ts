@@ -102,12 +102,13 @@ function planRollout(
   )
 }
 
-/** The old Pods stay if the controller may not resize their ReplicaSet or delete them. Evictions need neither. */
+/** The old Pods stay if the controller may not record the revision, resize their ReplicaSet or delete them. */
 function withAdmissionHalt(rollout: Rollout, isNewRevision: boolean): Rollout {
   const { next, strategy, outdated } = rollout
   const replacesPods = isNewRevision && outdated.length > 0
   const deletesPods = replacesPods || strategy.surplus.length > 0
   const halt =
+    (isNewRevision ? next.explainDenied('createControllerRevision') : null) ??
     next.explainDenied(replacesPods ? 'retireReplicaSet' : 'resizeReplicaSet') ??
     (deletesPods ? next.explainDenied('deletePod') : null)
   return halt === null ? rollout : { ...rollout, halt, strategy: { ...strategy, surplus: [] } }

@@ -18,7 +18,6 @@ import {
 } from '#shared/kube/index.ts'
 import { findNode, selectNodeByName } from '#shared/scheduling/index.ts'
 import type { Capacity } from './capacity.ts'
-import { hasFieldChanged } from './clusterSide.ts'
 import { isExpected } from './expected.ts'
 import { explainPodDenial, findClaimDenial } from './nextPod.ts'
 import { findQuotaDenial } from './quotas.ts'
@@ -34,12 +33,14 @@ interface PodVolumes {
 export class ClaimChecker {
   readonly #capacity: Capacity
   readonly #workload: Workload
+  readonly #isHypothetical: boolean
   /** The new claims that have passed, by name. */
   readonly #created = new Map<string, KubeObject>()
   /** The claim that each available volume is kept for. */
   readonly #reserved = new Map<KubeObject, string>()
 
-  constructor(capacity: Capacity, workload: Workload) {
+  constructor(capacity: Capacity, workload: Workload, isHypothetical: boolean) {
+    this.#isHypothetical = isHypothetical
     this.#capacity = capacity
     this.#workload = workload
   }
@@ -105,8 +106,7 @@ export class ClaimChecker {
         detail: `Pod ${user.metadata.name} uses the ReadWriteOnce volume, and the new Pod does not fit on its node. Use the Recreate strategy.`,
       })
     const { resource } = this.#workload
-    const change = cluster.side === 'after' && cluster.context.findChange(resource.id)
-    if (change && hasFieldChanged(change, 'spec'))
+    if (!this.#isHypothetical)
       cluster.context.gaps.add(
         `New Pods of ${labelOf(resource)} start only if the scheduler happens to choose the node that has the ReadWriteOnce PVC ${link.name}. Use one replica and the Recreate strategy.`,
       )

@@ -4,6 +4,7 @@ import { findUnknownMutators } from '#shared/admission/trace/possibleDenial.ts'
 import type { TraceRunOptions } from '#shared/admission/trace/traceRun.ts'
 import { createPodRequest, getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { ClusterState, Operation, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import { type LinkedObject, selectorAt } from '#shared/kinds/index.ts'
 import {
   at,
   fieldsOf,
@@ -11,7 +12,9 @@ import {
   isEqual,
   type JsonObject,
   type KubeObject,
+  matchesLabels,
   objectOf,
+  stringMapAt,
   textAt,
 } from '#shared/kube/index.ts'
 import type { Overlay } from '#shared/overlay/index.ts'
@@ -20,7 +23,7 @@ import { objectKey } from '../trace/keys.ts'
 import { type AssumedTrace, findSameWebhook, traceAssumed } from './assumedTrace.ts'
 import { type ClusterSides, describeUnappliedMutations } from './clusterSides.ts'
 import { applyInjection } from './injection.ts'
-import { listLaterRequests } from './laterRequests.ts'
+import { listLaterRequests, type PredictedPod } from './laterRequests.ts'
 import type { WorkerAnswer, WorkerQuestion } from './messages.ts'
 import { createDeployRequest, createOwnerRequest, createRequest } from './requests.ts'
 import { type CheckedTrace, getStepObject, getVerdict, type Verdict } from './verdict.ts'
@@ -79,6 +82,7 @@ function answerPod(context: Context): WorkerAnswer {
       ...pod.unseen,
       ...findUnknownMutators(pod.trace.steps.filter(({ webhook }) => webhook)),
     ],
+    selectorMutator: findSelectorMutator(pod, context),
     replicaSetMutator: owner && workload.kind === 'Deployment' ? findReplicaSetMutator(owner, context) : null,
   }
   return { answer, usesSample: traces.some(({ mutators }) => mutators.length > 0) }
@@ -89,23 +93,16 @@ function getPodVerdict(
   pod: CheckedTrace,
   context: Context,
 ): Verdict & Pick<AdmissionAnswer, 'otherDenials'> {
-  const { cluster, sides, options, stored, workload, sample } = context
+  const { cluster, stored, workload, sample } = context
   const creation = combineVerdicts(owner === null ? [pod] : [owner, pod], context)
   // An existing ReplicaSet replaces its Pods even if a new one is denied.
   const replicaSet = workload.kind === 'Deployment' ? owner : null
   const { denial, deniedBy } = replicaSet === null ? creation : combineVerdicts([pod], context)
-  const getOldPod = (): KubeObject | null => {
-    const request = createPodRequest(objectOf(stored), pod.request.namespace)
-    const mutationOptions = { ...options, isMutationOnly: true }
-    return request && toNamedPod(traceAssumed(request, sides.before, mutationOptions).object)
-  }
-  const nextPod = denial === null ? toNamedPod(pod.object) : null
-  const later = listLaterRequests({ cluster, workload, stored, pod: nextPod, getOldPod }).map(
-    ([name, request]) => {
-      const trace = traceWorkload(request, getCreationTime(sample), context)
-      // These requests contain the predicted Pod, which lacks what unseen webhooks add.
-      return [name, request.kind.kind === 'Pod' ? { ...trace, unseenOnCreate: pod.unseen } : trace] as const
-    },
+  const next = denial === null ? { pod: toNamedPod(pod.object), unseen: pod.unseen } : null
+  const getOldPod = (): PredictedPod | null => predictOldPod(context)
+  const later = listLaterRequests({ cluster, workload, stored, next, getOldPod }).map(
+    ({ name, request, ...doubts }) =>
+      [name, { ...traceWorkload(request, getCreationTime(sample), context), ...doubts }] as const,
   )
   const verdicts = [
     ...(replicaSet === null ? [] : [['createReplicaSet', replicaSet] as const]),
@@ -122,6 +119,13 @@ function getPodVerdict(
         .map(([name, verdict]) => [name, { denial: verdict.denial, deniedBy: verdict.deniedBy }]),
     ),
   }
+}
+
+function predictOldPod({ sample, stored, sides, options }: Context): PredictedPod | null {
+  if (sample !== null) return { pod: sample, unseen: [] }
+  const request = createPodRequest(objectOf(stored), stored.metadata.namespace ?? '')
+  const trace = request && traceAssumed(request, sides.before, { ...options, isMutationOnly: true })
+  return trace && { pod: toNamedPod(trace.object), unseen: trace.mutators.map(({ name }) => name) }
 }
 
 function combineVerdicts(traces: readonly CheckedTrace[], { cluster, workload, type }: Context): Verdict {
@@ -229,6 +233,20 @@ function findTemplateChange({ trace: { steps, objects } }: AssumedTrace): TraceS
       change &&
       !isEqual(getWorkloadTemplate(objects[change.before]), getWorkloadTemplate(objects[change.after])),
   )
+}
+
+function findSelectorMutator(
+  { trace: { steps, objects }, object, request }: AssumedTrace,
+  { cluster, workload }: Context,
+): LinkedObject | null {
+  const selector = selectorAt(workload, 'spec', 'selector') ?? []
+  const isSelected = (pod: unknown): boolean =>
+    matchesLabels(selector, stringMapAt(pod, 'metadata', 'labels') ?? {})
+  if (isSelected(object)) return null
+  const step = steps.find(
+    ({ change }) => change && isSelected(objects[change.before]) && !isSelected(objects[change.after]),
+  )
+  return step === undefined ? null : getStepObject(step, cluster, request.namespace)
 }
 
 function findReplicaSetMutator(

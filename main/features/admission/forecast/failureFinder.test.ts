@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Sources, withOverlay } from '#main/cluster/live/index.ts'
-import { base64, createCertificate } from '#main/offline/sample/certificates.ts'
+import { base64, createCertificate, getPrivateKeyPem } from '#main/offline/sample/certificates.ts'
 import { runSteps } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
@@ -83,11 +83,13 @@ function setUp(
 }
 
 const secret = createObject('v1', 'Secret', 'tls', { data: { 'tls.crt': 'eA==' } }, { namespace: 'acme' })
-const servingSecret = (issuer: string, dnsName = 'hook.acme.svc', days = 30): KubeObject => {
+const servingSecret = (issuer: string, dnsName = 'hook.acme.svc', days = 30) => {
   const notAfter = empty.now + days * 86_400_000
   const pem = createCertificate({ name: 'hook', issuer, dnsNames: [dnsName], notBefore: 0, notAfter })
-  return { ...secret, data: { 'tls.crt': base64(pem) } }
+  return { ...secret, data: { 'tls.crt': base64(pem), 'tls.key': base64(getPrivateKeyPem('hook')) } }
 }
+const withData = (key: string, value: string) =>
+  withField(servingSecret('first'), ['data', key], base64(value))
 const certificate = createObject('cert-manager.io/v1', 'Certificate', 'tls', {}, { namespace: 'acme' })
 const withInjector = (object: KubeObject): KubeObject => ({
   ...object,
@@ -111,6 +113,11 @@ for (const [errorKey, create] of Object.entries({
       'an injector without its Certificate': [withInjector(create({ caBundle: '' }))],
       'a certificate from another CA': [servingSecret('second')],
       'a certificate for another name': [servingSecret('first', 'other.acme.svc')],
+      'a certificate that is encoded twice': [withData('tls.crt', servingSecret('first').data['tls.crt'])],
+      'a certificate from another CA, followed by the right CA': [
+        withData('tls.crt', atob(servingSecret('second').data['tls.crt']) + createCa('first')),
+      ],
+      'the key of another certificate': [withData('tls.key', getPrivateKeyPem('other'))],
       'an expired certificate': [servingSecret('first', undefined, -1)],
       'another CA and a certificate from a third': [create(otherCa), servingSecret('third')],
     }),

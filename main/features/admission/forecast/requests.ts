@@ -12,6 +12,7 @@ import {
   objectOf,
   parseApiVersion,
   scaleCount,
+  stringMapAt,
   withImplicitGroups,
 } from '#shared/kube/index.ts'
 import { createAuditRequest } from '#shared/policy/audit/auditor.ts'
@@ -20,7 +21,8 @@ import { getLikelyRequester } from '#shared/policy/audit/requester.ts'
 
 const restartableKinds: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet']
 const placeholderNode = 'xxxxx'
-const hashLabel: Fields = { 'pod-template-hash': 'xxxxxxxxxx' }
+const placeholderHash = 'xxxxxxxxxx'
+const hashLabel: Fields = { 'pod-template-hash': placeholderHash }
 
 export function createRequest(object: KubeObject, operation: 'CREATE' | 'UPDATE'): TraceRequest {
   const { apiVersion, kind } = object
@@ -82,6 +84,27 @@ export function createResizeRequest(deployment: KubeObject, target: number): Tra
   if (creation === null) return null
   const scaleTo = (count: number): Fields => addAt(creation.object, ['spec'], { replicas: count })
   return { ...createRequest(scaleTo(replicas) as KubeObject, 'UPDATE'), object: objectOf(scaleTo(target)) }
+}
+
+/** Source: newRevision in kubernetes, pkg/controller/statefulset, and snapshot in pkg/controller/daemon. */
+export function createRevisionRequest({ apiVersion, kind, metadata, spec }: KubeObject): TraceRequest {
+  const { name, namespace = '', uid = '', annotations } = metadata
+  const template = fieldsOf(at(spec, 'template'))
+  const hashKey = kind === 'StatefulSet' ? 'controller.kubernetes.io/hash' : 'controller-revision-hash'
+  const revision = {
+    apiVersion,
+    kind: 'ControllerRevision',
+    metadata: {
+      name: `${name}-${placeholderHash}`,
+      namespace,
+      labels: { ...stringMapAt(template, 'metadata', 'labels'), [hashKey]: placeholderHash },
+      ...(annotations && { annotations }),
+      ownerReferences: [{ apiVersion, kind, name, uid, controller: true }],
+    },
+    data: { spec: { template: { ...template, $patch: 'replace' } } },
+    revision: 1,
+  }
+  return createRequest(revision, 'CREATE')
 }
 
 /** The scheduler assigns the Pod to a node. */

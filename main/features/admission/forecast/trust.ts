@@ -1,11 +1,11 @@
 /** Whether the API server still trusts a backend after a plan. Only planned serving certificates are read. */
 
-import type { X509Certificate } from 'node:crypto'
+import { createPrivateKey, type X509Certificate } from 'node:crypto'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { findCaInjector, getWebhookUrl } from '#shared/admission/model/webhooks.ts'
 import { at, fieldsOf, isEqual, type KubeObject, stringOf } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
-import { readPem } from '../bundle.ts'
+import { isTrusted, readPem } from '../bundle.ts'
 import {
   findStored,
   getChangesNear,
@@ -31,8 +31,7 @@ export function checkTrust(target: TlsTarget, context: TrustContext): EntryFindi
 export function describeUnverifiedTrust(target: TlsTarget, context: TrustContext): string | null {
   const isInDoubt = checkCurrentCertificate(target, context) !== null || awaitsBundle(target, context)
   if (!isInDoubt || checkTrust(target, context) !== null) return null
-  if (getChangesNear(target, context).some(({ after }) => hasCertificateFor(after, target, context)))
-    return null
+  if (hasPlannedCertificate(target, context)) return null
   return `Could not check whether ${hostOf(target)} will serve a certificate that ${target.object.kind} ${target.object.metadata.name} trusts.`
 }
 
@@ -58,8 +57,8 @@ function changesCertificate({ before, after }: ObjectChange): boolean {
   )
 }
 
-function decodePem(base64: string): readonly X509Certificate[] {
-  return readPem(Buffer.from(base64, 'base64').toString('latin1'))
+function decode(base64: string): string {
+  return Buffer.from(base64, 'base64').toString('latin1')
 }
 
 function withoutExpired(
@@ -71,31 +70,52 @@ function withoutExpired(
 
 /** A renewed CA with the same key still verifies the certificates that it issued. */
 function getValidKeys({ caBundle }: TlsTarget, context: TrustContext): readonly string[] {
-  return withoutExpired(decodePem(caBundle), context).map(({ publicKey }) =>
+  return withoutExpired(readPem(decode(caBundle)), context).map(({ publicKey }) =>
     publicKey.export({ type: 'spki', format: 'der' }).toString('base64'),
   )
 }
 
 const hostOf = (target: TlsTarget): string => URL.parse(getWebhookUrl(target))?.hostname ?? ''
 
-/** The certificate chains in a Secret, each with its leaf first. */
-function readChains(object: KubeObject | null): readonly (readonly X509Certificate[])[] {
-  if (object?.kind !== 'Secret') return []
-  return [
-    ...Object.values(fieldsOf(object.data)).map(value => decodePem(stringOf(value))),
-    ...Object.values(fieldsOf(object.stringData)).map(value => readPem(stringOf(value))),
-  ].filter(chain => chain.length > 0)
+/** The decoded values of a Secret, by key. */
+function readValues(object: KubeObject | null): ReadonlyMap<string, string> {
+  if (object?.kind !== 'Secret') return new Map()
+  return new Map([
+    ...Object.entries(fieldsOf(object.data)).map(([key, value]) => [key, decode(stringOf(value))] as const),
+    ...Object.entries(fieldsOf(object.stringData)).map(([key, value]) => [key, stringOf(value)] as const),
+  ])
 }
 
-/** Whether a Secret has a serving certificate that the API server accepts for the target. */
-function hasCertificateFor(secret: KubeObject | null, target: TlsTarget, context: TrustContext): boolean {
-  const isTrusted = (certificate: X509Certificate): boolean =>
-    decodePem(target.caBundle).some(ca => certificate.raw.equals(ca.raw) || certificate.verify(ca.publicKey))
-  return readChains(secret).some(chain => {
+function matchesKey(leaf: X509Certificate, pem: string): boolean {
+  try {
+    return leaf.checkPrivateKey(createPrivateKey(pem))
+  } catch {
+    return false // The key is malformed.
+  }
+}
+
+/** The key under which a Secret has a serving certificate that the API server accepts for the target. */
+function findCertificate(
+  secret: KubeObject | null,
+  target: TlsTarget,
+  context: TrustContext,
+): string | undefined {
+  const values = readValues(secret)
+  return values.keys().find(key => {
+    const chain = readPem(values.get(key) ?? '')
     const [leaf] = withoutExpired(chain.slice(0, 1), context)
-    // Go ignores the common name.
-    return leaf?.checkHost(hostOf(target), { subject: 'never' }) !== undefined && chain.some(isTrusted)
+    const privateKey = key === 'tls.crt' ? values.get('tls.key') : undefined
+    return (
+      // Go ignores the common name.
+      leaf?.checkHost(hostOf(target), { subject: 'never' }) !== undefined &&
+      isTrusted(chain, readPem(decode(target.caBundle))) &&
+      (privateKey === undefined || matchesKey(leaf, privateKey))
+    )
   })
+}
+
+function hasPlannedCertificate(target: TlsTarget, context: TrustContext): boolean {
+  return getChangesNear(target, context).some(({ after }) => findCertificate(after, target, context))
 }
 
 /** A Secret whose certificate fits the target today is taken to be the one that the backend serves. */
@@ -103,14 +123,15 @@ function checkPlannedCertificate(target: TlsTarget, context: TrustContext): Entr
   const stored = findStored(target, context.current)
   if (stored === undefined || findCaInjector(target.object) !== '' || hasBundleController(stored.object))
     return null
-  const changes = getChangesNear(target, context)
-  const replaced = changes.find(
-    ({ before, after }) => hasCertificateFor(before, stored, context) && readChains(after).length > 0,
-  )
-  if (!replaced?.after || isBundleInjected(target, context)) return null
-  if (changes.some(({ after }) => hasCertificateFor(after, target, context))) return null
+  // An empty value is a placeholder, which the backend or an installation Job fills.
+  const replaced = getChangesNear(target, context).find(({ before, after }) => {
+    const key = findCertificate(before, stored, context)
+    return key !== undefined && readValues(after).get(key)
+  })
+  if (!replaced?.after || isBundleInjected(target, context) || hasPlannedCertificate(target, context))
+    return null
   return createUntrustedFinding(
-    `The certificate in Secret ${replaced.after.metadata.name} would be expired, not valid for ${hostOf(target)}, or not signed by a CA in caBundle. Calls fail once the Pods load it.`,
+    `Secret ${replaced.after.metadata.name} would have no valid certificate and key for ${hostOf(target)} from a CA in caBundle. Calls fail once the Pods load it.`,
   )
 }
 

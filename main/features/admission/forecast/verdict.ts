@@ -17,7 +17,7 @@ export type Verdict = Pick<AdmissionAnswer, 'denial' | 'deniedBy' | 'gaps' | 'we
 export interface CheckedTrace extends AssumedTrace {
   /** The names of the `mutators` whose changes no stored object shows. */
   readonly unseen: readonly string[]
-  /** For a request about a predicted Pod, the unseen mutators of its creation. */
+  /** For a request about a predicted Pod or its binding, the unseen mutators of its creation. */
   readonly unseenOnCreate?: readonly string[]
 }
 
@@ -38,7 +38,7 @@ const pluginObjects: Readonly<Record<string, readonly [string, string]>> = {
 }
 
 /** A predicted Pod has only placeholders for these. */
-const runtimeFieldPattern = /\b(status|nodeName|creationTimestamp|deletionTimestamp|uid)\b/
+const runtimeFieldPattern = /\b(status|nodeName|creationTimestamp|deletionTimestamp|uid|target\.name)\b/
 
 export function getVerdict(input: VerdictInput): Verdict {
   const { trace, cluster, request, subject } = input
@@ -93,7 +93,9 @@ function findDoubts(
   const checksRequester = expressions.some(item => item.field === field && readsRequester(item.source))
   if (checksRequester && isAssumedRequester(request.user)) return ['who makes the request']
   const sources = expressions.map(({ source }) => source).join('\n')
-  if (unseenOnCreate !== undefined && runtimeFieldPattern.test(sources)) return ['the state of the Pod']
+  // A trace does not say which fields a rule of Kyverno or Gatekeeper reads.
+  const mayReadState = getStepCause(step).origin !== undefined || runtimeFieldPattern.test(sources)
+  if (unseenOnCreate !== undefined && mayReadState) return ['the state of the Pod']
   if (unseenOnCreate?.length && /\b(object|oldObject|variables)\b/.test(sources)) return unseenOnCreate
   if (phase === 'validatingPolicy' && !/\b(object|variables)\b/.test(sources)) return []
   const mutators = [
