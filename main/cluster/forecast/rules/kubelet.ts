@@ -1,25 +1,11 @@
 import { createExplanation, type Explanation } from '#main/cluster/diagnosis/index.ts'
+import { safeSysctls } from '#shared/apiserver/plugins/podSecurity/baseline.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, quantityToNumber, textAt } from '#shared/kube/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { labelOf, listAddedItems, type Workload } from './workloads.ts'
 
 const minMemoryBytes = 2 ** 20
-/** Source: kubernetes, pkg/kubelet/sysctl/safe_sysctls.go. */
-const safeSysctls: ReadonlySet<string> = new Set([
-  'kernel.shm_rmid_forced',
-  'net.ipv4.ip_local_port_range',
-  'net.ipv4.ip_local_reserved_ports',
-  'net.ipv4.ip_unprivileged_port_start',
-  'net.ipv4.ping_group_range',
-  'net.ipv4.tcp_fin_timeout',
-  'net.ipv4.tcp_keepalive_intvl',
-  'net.ipv4.tcp_keepalive_probes',
-  'net.ipv4.tcp_keepalive_time',
-  'net.ipv4.tcp_rmem',
-  'net.ipv4.tcp_syncookies',
-  'net.ipv4.tcp_wmem',
-])
 
 /** Finds settings that the API server accepts and the kubelet rejects. Source: kubernetes, pkg/kubelet. */
 export function findKubeletRejection(
@@ -46,7 +32,7 @@ export function findKubeletRejection(
       detail: `The limit is ${textAt(starved, 'resources', 'limits', 'memory')}. A plain number means bytes, and the suffix m means thousandths of a byte.`,
     })
   for (const sysctl of listAddedItems(cluster, resource, 'securityContext', 'sysctls'))
-    if (!safeSysctls.has(textAt(sysctl, 'name').replaceAll('/', '.')))
+    if (!Object.hasOwn(safeSysctls, textAt(sysctl, 'name').replaceAll('/', '.')))
       cluster.context.gaps.add(
         `New Pods of ${labelOf(resource)} start only if their kubelet allows the unsafe sysctl ${textAt(sysctl, 'name')}.`,
       )
