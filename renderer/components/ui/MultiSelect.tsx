@@ -1,10 +1,10 @@
 import { type ReactNode, useRef, useState } from 'react'
-import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria-components'
+import { ListBox, ListBoxItem } from 'react-aria-components'
 import { Button } from './Button.tsx'
 import { DropdownButton } from './buttons.tsx'
 import { OptionCheckbox } from './OptionCheckbox.tsx'
 import styles from './Overlay.module.css'
-import { getPortalProps } from './portalProps.ts'
+import { PopoverButton } from './PopoverButton.tsx'
 import type { Option } from './Select.tsx'
 import { TextField } from './TextField.tsx'
 
@@ -26,20 +26,18 @@ export interface MultiSelectProps {
 /** A filterable multi-select. The button shows up to two selected values. */
 export function MultiSelect(props: MultiSelectProps) {
   const { label, selected, placeholder } = props
+  const trigger = (
+    <DropdownButton
+      label={`${label}: ${selected.length === 0 ? placeholder : getSelectedLabels(props).join(', ')}`}
+    >
+      {label}
+      {!props.isSelectionHidden && <span className={styles.value}>{formatSelection(props)}</span>}
+    </DropdownButton>
+  )
   return (
-    <DialogTrigger>
-      <DropdownButton
-        label={`${label}: ${selected.length === 0 ? placeholder : getSelectedLabels(props).join(', ')}`}
-      >
-        {label}
-        {!props.isSelectionHidden && <span className={styles.value}>{formatSelection(props)}</span>}
-      </DropdownButton>
-      <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
-        <Dialog aria-label={label}>
-          <OptionList {...props} />
-        </Dialog>
-      </Popover>
-    </DialogTrigger>
+    <PopoverButton label={label} trigger={trigger}>
+      <OptionList {...props} />
+    </PopoverButton>
   )
 }
 

@@ -5,22 +5,18 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourceLoadState } from '#shared/kube/index.ts'
 import type { ContextProps } from './props.ts'
+import { getSourceCaveats } from './sourceCaveats.ts'
 
 interface SourceBannersProps extends ContextProps {
   readonly sources: readonly SourceLoadState[]
   readonly error: AppErrorBody | null
 }
 
-/** Banners for a lost connection and for kinds that are slow, forbidden, failed to load or are not served. */
-export function SourceBanners({ context, sources, error }: SourceBannersProps) {
+/** Banners for a lost connection and for kinds that are slow to load. `getSourceCaveats` covers the rest. */
+export function ConnectionBanners({ context, sources, error }: SourceBannersProps): ReactNode {
   const isDisconnected = useIsDisconnected(context)
   const stale = sources.filter(source => source.state === 'stale')
   const staleSince = Math.min(...stale.map(source => source.since ?? Number.POSITIVE_INFINITY))
-  const unreadable = sources.filter(source => source.state === 'unreadable')
-  const forbidden = unreadable.filter(source => source.error?.kind === 'denied')
-  const notInSnapshot = unreadable.filter(source => isNotInSnapshot(source.error))
-  const failed = unreadable.filter(source => !forbidden.includes(source) && !notInSnapshot.includes(source))
-  const notServed = sources.filter(source => source.state === 'notServed')
   const loading = sources.filter(source => source.state === 'loading')
   return (
     <>
@@ -37,28 +33,20 @@ export function SourceBanners({ context, sources, error }: SourceBannersProps) {
           )}
         </Banner>
       )}
-      {forbidden.length > 0 && (
-        <Banner tone="unknown">
-          No permission to list {formatKinds(forbidden)} objects at the cluster scope. Related results are
-          shown as unknown.
-        </Banner>
-      )}
-      {notInSnapshot.length > 0 && (
-        <Banner tone="unknown">
-          The snapshot does not include all {formatKinds(notInSnapshot)} objects. Related results are shown as
-          unknown.
-        </Banner>
-      )}
-      {[...Map.groupBy(failed, source => source.error?.message)].map(([message, group]) => (
-        <Banner key={message} tone="unknown">
-          Could not load {formatKinds(group)} objects: {message}
+    </>
+  )
+}
+
+/** `ConnectionBanners`, and a banner for each caveat of the sources. */
+export function SourceBanners(props: SourceBannersProps): ReactNode {
+  return (
+    <>
+      <ConnectionBanners {...props} />
+      {getSourceCaveats(props.sources).map(({ text }) => (
+        <Banner key={text} tone="unknown">
+          {text}
         </Banner>
       ))}
-      {notServed.length > 0 && (
-        <Banner tone="unknown">
-          The API server does not serve {notServed.map(source => source.kind).join(', ')}.
-        </Banner>
-      )}
     </>
   )
 }
