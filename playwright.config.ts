@@ -21,7 +21,7 @@ export default defineConfig({
   timeout: 300_000,
   expect: { timeout: 60_000 },
   workers: workerCount('browser'),
-  // Retry once in CI (docs/decisions/0010-test-retries.md). The report lists the retried tests.
+  // Retry once in CI (docs/development/decisions/0010-test-retries.md). The report lists the retried tests.
   retries: process.env.CI ? 1 : 0,
   // Stop early: a bug in shared code would make every test wait for its full timeout.
   maxFailures: 5,

@@ -1,4 +1,4 @@
-// Import rules for dependency-cruiser. docs/architecture.md explains the layers.
+// Import rules for dependency-cruiser. docs/development/architecture.md explains the layers.
 import { globSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 

@@ -27,7 +27,7 @@ const crashTotals: Totals = { ...singleFailure, failures: ['Vitest reported an e
 /** Above this many failed files, the cause is unlikely to be transient, so nothing is retried. */
 const maxRetriedFiles = 4
 
-/** Runs one Vitest project. In CI, failed live files run once more (docs/decisions/0010-test-retries.md). */
+/** Runs one Vitest project. In CI, failed live files run once more (docs/development/decisions/0010-test-retries.md). */
 export async function runVitestProject(
   project: 'unit' | 'process' | 'live',
   filters: readonly string[],

@@ -1,4 +1,4 @@
-// Runs the benchmarks in docs/benchmarks.md against the built app.
+// Runs the benchmarks in docs/development/benchmarks.md against the built app.
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { run } from '../run-tool.ts'

@@ -4,7 +4,7 @@ import { type Command, Help, type Option } from 'commander'
 import { expect, it } from 'vitest'
 import { createProgram } from './program.ts'
 
-const docsPath = join(import.meta.dirname, '../../docs/cli.md')
+const docsPath = join(import.meta.dirname, '../../docs/reference/cli.md')
 const generatedBlockPattern = /<!-- generated: (.+?) -->.*?<!-- end -->/gs
 const help = new Help()
 
@@ -48,11 +48,13 @@ function generateBlocks({ commands }: Command): ReadonlyMap<string, string> {
   ])
 }
 
-it('generates the commands and flags in docs/cli.md from the command definitions', async () => {
+it('generates the commands and flags in docs/reference/cli.md from the command definitions', async () => {
   const blocks = generateBlocks(createProgram())
   const page = readFileSync(docsPath, 'utf8')
   const names = [...page.matchAll(generatedBlockPattern)].map(([, name]) => name)
-  expect(names, 'docs/cli.md needs one generated block for each command').toEqual([...blocks.keys()])
+  expect(names, 'docs/reference/cli.md needs one generated block for each command').toEqual([
+    ...blocks.keys(),
+  ])
 
   const updated = page.replace(
     generatedBlockPattern,

@@ -1,4 +1,4 @@
-/** Scores the health rules against Argo CD's test cases. docs/accuracy.md describes the method. */
+/** Scores the health rules against Argo CD's test cases. docs/development/accuracy.md describes the method. */
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'

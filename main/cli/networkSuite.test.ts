@@ -1,4 +1,4 @@
-/** Compares connections with the scenarios of netpol-analyzer. docs/accuracy.md describes the method. */
+/** Compares connections with the scenarios of netpol-analyzer. docs/development/accuracy.md describes the method. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

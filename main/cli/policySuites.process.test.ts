@@ -1,4 +1,4 @@
-/** Runs the test suites of kyverno/policies and gatekeeper-library. docs/accuracy.md has the results. */
+/** Runs the test suites of kyverno/policies and gatekeeper-library. docs/development/accuracy.md has the results. */
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'

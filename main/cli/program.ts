@@ -67,7 +67,7 @@ export function createProgram(): Command {
   return program
 }
 
-/** Runs one command and returns its exit code. The codes are listed in docs/cli.md. */
+/** Runs one command and returns its exit code. The codes are listed in docs/reference/cli.md. */
 export async function runCommandLine(args: readonly string[]): Promise<number> {
   const program = createProgram()
   try {

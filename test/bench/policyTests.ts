@@ -43,7 +43,7 @@ export async function benchPolicyTests(): Promise<void> {
       const start = performance.now()
       const { code, stderr } = await runCli(['test', ...args], { home: folder })
       const gatehouseMs = performance.now() - start
-      // Four of Kyverno's expectations fail; see docs/accuracy.md.
+      // Four of Kyverno's expectations fail; see docs/development/accuracy.md.
       if (code !== 0 && (code !== 1 || stderr !== ''))
         throw new Error(`gatehouse test failed (${code}): ${stderr}`)
       report(`policyTests.${id}`, gatehouseMs / 1000, 's', '30')

@@ -1,5 +1,5 @@
 /**
- * Runs the benchmarks in sequence. See docs/benchmarks.md.
+ * Runs the benchmarks in sequence. See docs/development/benchmarks.md.
  * `npm run bench` runs all of them.
  * `--only pods,idle` runs a subset.
  * `--runs 5` repeats them and checks the medians.

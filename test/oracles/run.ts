@@ -1,4 +1,4 @@
-/** `npm run soak -- --engines [--only SCENARIO] [--seed N] [--record] [--replay]`. docs/accuracy.md describes the method. */
+/** `npm run soak -- --engines [--only SCENARIO] [--seed N] [--record] [--replay]`. docs/development/accuracy.md describes the method. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'

@@ -16,7 +16,7 @@ export interface PortTarget {
 /**
  * Opens a TCP connection to a Pod's port, with backpressure in both directions. Later failures destroy the
  * stream with an AppError. The protocol has no half-close, so the Pod does not see the writable side end
- * (docs/decisions/0009-port-forward.md).
+ * (docs/development/decisions/0009-port-forward.md).
  * Protocol: k8s.io/kubelet, pkg/cri/streaming/portforward/websocket.go.
  * @throws AppError if the server rejects the request or is unreachable
  */

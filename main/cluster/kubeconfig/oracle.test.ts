@@ -15,7 +15,7 @@ const buildConfig = (clusters: string, users: string, contexts: string): string 
 const cluster = '- {name: c, cluster: {server: "https://c.example:6443", tls-server-name: inner.example}}'
 
 // Results must match the official client, @kubernetes/client-node, for a single file with unique names.
-// Merged files and duplicate names are intentionally handled differently (see docs/decisions).
+// Merged files and duplicate names are intentionally handled differently (see docs/development/decisions).
 it.each([
   ['a token', '- {name: u, user: {token: t}}'],
   ['a client certificate', '- {name: u, user: {client-certificate-data: QQ==, client-key-data: Qg==}}'],

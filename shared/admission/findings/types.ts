@@ -48,7 +48,7 @@ export interface Fix {
 
 /** An error or risk in the admission configuration. */
 export interface Finding {
-  /** The check's stable ID, such as `service-missing`. Each has a section in `docs/findings.md`. */
+  /** The check's stable ID, such as `service-missing`. Each has a section in `docs/reference/findings.md`. */
   readonly id: FindingId | OptionalFindingId | ScanFindingId
   /** Unique within a cluster and stable across runs. */
   readonly key: string

@@ -1,4 +1,4 @@
-// Deep imports, because the package root loads every API group (docs/decisions/0002-client-node.md).
+// Deep imports, because the package root loads every API group (docs/development/decisions/0002-client-node.md).
 import { AuthenticationV1ApiRequestFactory } from '@kubernetes/client-node/dist/gen/apis/AuthenticationV1Api.js'
 import { AuthorizationV1ApiRequestFactory } from '@kubernetes/client-node/dist/gen/apis/AuthorizationV1Api.js'
 import { type Configuration, createConfiguration } from '@kubernetes/client-node/dist/gen/configuration.js'
