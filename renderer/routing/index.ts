@@ -1,9 +1,10 @@
 /** Route parsing, URL formatting and navigation. */
+export { getDefaultNamespaces } from '#renderer/platform/live/index.ts'
 export * from './address.ts'
 export type { AuditParams, PlaygroundParams } from './admissionParams.ts'
 export { type AdmissionQuery, defaultAdmissionQuery } from './admissionQuery.ts'
 export type { ComparedObject, CompareParams } from './compareParams.ts'
-export { getDefaultListUrl, getDefaultNamespaces } from './defaultList.ts'
+export { getDefaultListUrl } from './defaultList.ts'
 export type { DriftParams } from './driftRoute.ts'
 export type { ExplorerParams } from './explorerParams.ts'
 export type { ListQuery } from './listQuery.ts'
