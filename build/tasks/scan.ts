@@ -1,4 +1,4 @@
-// Runs the Electronegativity scanner, and fails on any type of finding that docs/security.md does not accept.
+// Runs the Electronegativity scanner, and fails on any type of finding that docs/development/security.md does not accept.
 import { execSync } from 'node:child_process'
 import { cpSync, existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -36,7 +36,7 @@ function loadScanner(): (options: object) => Promise<ScanResult> {
 }
 
 const scan = loadScanner()
-const accepted = readFileSync(join(root, 'docs/security.md'), 'utf8')
+const accepted = readFileSync(join(root, 'docs/development/security.md'), 'utf8')
 const failures: string[] = []
 const folders = ['main', 'preload', 'renderer', 'shared']
 for (const folder of folders) {
@@ -53,7 +53,7 @@ for (const folder of folders) {
     .filter(({ id }) => !accepted.includes(`\`${id}\``))
     .map(({ id, file }) => `${id} (${file})`)
   if (unexpected.length > 0)
-    failures.push(`${folder}: docs/security.md does not accept ${unexpected.join(', ')}`)
+    failures.push(`${folder}: docs/development/security.md does not accept ${unexpected.join(', ')}`)
 }
 await reportTotals('scan', {
   passed: folders.length - failures.length,

@@ -8,7 +8,7 @@ import { apiVersionOf, formatPath, omitUndefined } from '#shared/kube/index.ts'
 import { alignColumns } from './columns.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
-/** Version of the JSON output format. See docs/trace.md. */
+/** Version of the JSON output format. See docs/reference/output.md. */
 export const traceJsonVersion = 1
 
 export interface TracedRequest {
@@ -22,7 +22,7 @@ export interface TracedRequest {
   readonly predicted?: Trace['verdict']
 }
 
-/** Returns one trace for a single request, or a list for several. See docs/trace.md. */
+/** Returns one trace for a single request, or a list for several. See docs/reference/output.md. */
 export function tracesToJson(results: readonly TracedRequest[]): unknown {
   const [first, ...others] = results
   if (first !== undefined && others.length === 0) return requestToJson(first)

@@ -1,4 +1,4 @@
-/** Size limits for manifest input. They bound memory use; docs/manifests.md lists them for users. */
+/** Size limits for manifest input. They bound memory use; docs/reference/limits.md lists them for users. */
 export const manifestLimits = {
   files: 2000,
   /** The total across all files. */

@@ -1,4 +1,4 @@
-/** Manifests from the examples in docs/trace.md, used by their test and screenshots. */
+/** Manifests from the examples in docs/guides/admission.md, used by their test and screenshots. */
 
 /** Uses an external registry, which a policy is intended to deny. */
 export const linkCheckerManifest = `apiVersion: apps/v1

@@ -6,7 +6,7 @@ import { version } from '../version.ts'
 
 const writers = { sarif: formatSarif, markdown: formatResultsMarkdown, github: formatAnnotations }
 
-/** The output formats for pull requests. See docs/ci.md. */
+/** The output formats for pull requests. See docs/reference/output.md. */
 export type CiFormat = keyof typeof writers
 
 export const ciFormats: readonly string[] = Object.keys(writers)

@@ -1,4 +1,4 @@
-/** Finds the file and line of an object. docs/ci.md has the rules. */
+/** Finds the file and line of an object. docs/reference/output.md has the rules. */
 import { existsSync, statSync } from 'node:fs'
 import { join, relative, sep } from 'node:path'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'

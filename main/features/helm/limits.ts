@@ -1,6 +1,6 @@
 import { manifestLimits } from '#shared/manifest/limits.ts'
 
-/** Limits on the memory used by one revision. Documented in docs/helm.md. */
+/** Limits on the memory used by one revision. Documented in docs/reference/limits.md. */
 export const releaseLimits = {
   /** The API server limits a Secret to 1 MiB, so only a snapshot can exceed this. */
   storedBytes: 4_000_000,

@@ -1,4 +1,4 @@
-/** The stored format, which docs/timeline.md describes. */
+/** The stored format, which docs/reference/settings.md describes. */
 
 import * as fs from 'node:fs'
 import { join } from 'node:path'

@@ -1,4 +1,4 @@
-/** The engine-neutral model of Kyverno's and Gatekeeper's policies. docs/engines.md describes the behavior. */
+/** The engine-neutral model of Kyverno's and Gatekeeper's policies. docs/reference/engines.md describes the behavior. */
 
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'

@@ -12,7 +12,7 @@ export interface CrdChange {
   readonly description: string
 }
 
-/** What a CRD change does to an existing object. docs/upgrades.md defines each effect. */
+/** What a CRD change does to an existing object. docs/guides/change.md defines each effect. */
 export type CrdEffect =
   | 'unreadable'
   | 'losesData'

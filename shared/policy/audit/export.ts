@@ -12,7 +12,7 @@ import type {
   UnevaluatedRule,
 } from './types.ts'
 
-/** The version of the JSON export format. See docs/audit.md. */
+/** The version of the JSON export format. See docs/reference/output.md. */
 export const auditJsonVersion = 1
 
 const columns = [

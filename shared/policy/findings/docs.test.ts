@@ -36,7 +36,7 @@ it('generates the check reference in docs/reference/findings.md from the finding
   await expect(`${introduction}${[marker, ...reference].join('\n\n')}\n`).toMatchFileSnapshot(docsPath)
 })
 
-// Findings print `docs/findings.md#ID` in JSON and SARIF, so that page needs an anchor for every ID.
+// Findings print `docs/findings.md#<id>` in JSON and SARIF, so that page needs an anchor for every ID.
 it('generates the page that findings link to, with an anchor for each ID', async () => {
   const [introduction] = readFileSync(indexPath, 'utf8').split(marker)
   const entries = Object.values(textsByHeading)

@@ -6,7 +6,7 @@ import type { CheckReport, CheckResult, FilePosition, ResultObject } from '#shar
 import { pluralize } from '#shared/text/index.ts'
 import { areFindingsSettled, type ExtraFindings, type FindingsView, mergeFindings } from './view.ts'
 
-/** The version of the JSON export format. See docs/findings.md. */
+/** The version of the JSON export format. See docs/reference/output.md. */
 const findingsJsonVersion = 1
 
 /** Data that could not be loaded. */
