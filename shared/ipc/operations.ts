@@ -165,6 +165,13 @@ export const operations = {
   'operations.plan': method<Plan>()(
     z.strictObject({ context: contextId, targets: z.array(objectRef).min(1).max(10_000), operation }),
   ),
+  /**
+   * Returns a new plan that restarts workloads after the ConfigMaps and Secrets of `plan` are written. Its steps and
+   * consequences start with those of `plan`, which stays valid.
+   */
+  'operations.addRestarts': method<Plan>()(
+    z.strictObject({ context: contextId, plan: z.uuid(), targets: z.array(objectRef).min(1).max(10_000) }),
+  ),
   /** Describes the missing permission if the operation is forbidden on every target; otherwise null. */
   'operations.denial': method<string | null>()(
     z.strictObject({

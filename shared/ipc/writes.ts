@@ -118,6 +118,8 @@ export interface Plan {
   readonly id: string
   /** For example `Apply 3 objects to prod` or `Drain node a`. */
   readonly title: string
+  /** Set if the methods of the steps do not tell what the plan does. */
+  readonly action?: 'drain'
   readonly context: ContextId
   readonly steps: readonly PlanStep[]
   readonly consequences: readonly Consequence[]

@@ -1,3 +1,4 @@
+import { planRestartsAfterEdit } from './restartsAfterEdit.ts'
 import type { ViewDependencies } from '#main/cluster/live/index.ts'
 import type { PlanRequest, Writes } from '#main/features/writes/types.ts'
 import { writeNewFile } from '#main/platform/files/newFile.ts'
@@ -20,7 +21,7 @@ import { type OperationContext, readTarget, readTargets } from './targets.ts'
 
 export interface OperationsOptions extends ViewDependencies {
   readonly getCommandTarget: (context: ContextId) => CommandTarget | null
-  readonly writes: Pick<Writes, 'plan'>
+  readonly writes: Pick<Writes, 'plan' | 'extend'>
 }
 
 export function createOperationHandlers(options: OperationsOptions): HandlersOf<'operations'> {
@@ -57,6 +58,12 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     'operations.plan': async ({ context, targets, operation }, signal) => {
       const request = await buildPlanRequest(context, targets, operation, signal)
       return options.writes.plan(context, request, signal)
+    },
+    'operations.addRestarts': async ({ context, plan, targets }, signal) => {
+      const restarts = await planRestartsAfterEdit(targets, refs =>
+        buildPlanRequest(context, refs, { type: 'restart' }, signal),
+      )
+      return options.writes.extend(context, plan, restarts, signal)
     },
     'operations.denial': async ({ context, type, targets }, signal) =>
       checkOperationAccess(options.contexts.get(context), type, targets, signal),

@@ -41,6 +41,7 @@ export function createWrites(deps: WritesDependencies): Writes {
         const { id } = await planManifest(services, { ...params, text, draft: null, leave: [] }, signal)
         return plans.find(id)
       }),
+    extend: (context, plan, followUps, signal) => plans.extend(context, plan, followUps, signal),
     combine: (context, parts, signal) => plans.combine(context, parts, signal),
     getChanges: (plan, steps) => getPlannedChanges(plans.find(plan), steps),
     handlers: {

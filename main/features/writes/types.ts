@@ -85,10 +85,13 @@ export interface PlannedRequest {
   readonly warnings?: readonly string[]
   /** Sent even if nothing would change, as for a restart or a token request. */
   readonly isAlwaysSent?: boolean
+  /** Comes after the plan's own requests, and is sent only if those in `dependsOn` were applied. */
+  readonly isFollowUp?: boolean
 }
 
 export interface PlanRequest {
   readonly title: string
+  readonly action?: Plan['action']
   readonly requests: readonly PlannedRequest[]
   readonly consequences?: readonly Consequence[]
   /** Text that the user must type to confirm. A confirmation that the settings require is always added. */
@@ -100,6 +103,12 @@ export interface PlanRequest {
    * requests do not depend on live state.
    */
   readonly replan?: (sourceIds: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
+}
+
+/** Requests to add to a plan. */
+export interface FollowUps extends Pick<PlanRequest, 'requests' | 'consequences'> {
+  /** Whether a follow-up needs one of the plan's own requests. */
+  readonly needs: (followUp: PlannedRequest, request: PlannedRequest) => boolean
 }
 
 /** The changes that the selected steps of a plan would make. */
@@ -188,6 +197,8 @@ export interface Writes {
   planFiles(files: readonly ManifestFile[], params: PlanFilesOptions, signal: AbortSignal): Promise<FilesPlan>
   /** The objects that the given steps of a plan would write, unmasked. @throws AppError `gone` */
   getChanges(plan: string, steps: readonly number[]): PlannedChanges
+  /** A new plan with the steps of `plan`, then the follow-ups. `plan` stays valid. @throws AppError `gone` */
+  extend(context: ContextId, plan: string, followUps: FollowUps, signal: AbortSignal): Promise<Plan>
   /** Joins plans in order for one forecast. The result cannot be sent. */
   combine(context: ContextId, plans: AsyncIterable<Plan>, signal: AbortSignal): Promise<Plan>
   readonly handlers: HandlersOf<'writes'>

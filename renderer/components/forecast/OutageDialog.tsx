@@ -8,7 +8,8 @@ import type { Break, OutageForecast } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { LeadingBreaks, renderBreaks, renderNotes } from './Breaks.tsx'
 import { ForecastFrame, RowGroup } from './layout.tsx'
-import { NotPredicted } from './NotPredicted.tsx'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { getForecastCaveats } from './forecastCaveats.ts'
 import { failedVerdict, getOutageVerdict } from './verdict.ts'
 
 /** What fails if a node or a webhook goes down, and whether the cluster recovers. */
@@ -27,7 +28,7 @@ export function OutageDialog({ context, target }: OutageRequest): ReactNode {
                 {outage.podCount > 0 && (
                   <span className="hint-text">{`${pluralize(outage.podCount, 'Pod')} would stop`}</span>
                 )}
-                <NotPredicted {...outage} />
+                <CaveatChip caveats={getForecastCaveats(outage)} />
               </>
             )
           }

@@ -1,22 +1,27 @@
 import type { ReactNode } from 'react'
 import { ObjectName } from '#renderer/components/problems/CauseNotice.tsx'
-import { Button } from '#renderer/components/ui/index.ts'
+import { Button, Consequences } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Impact, ImpactEffect } from '#shared/ipc/index.ts'
+import type { Consequence, Impact, ImpactEffect } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { OriginLocator } from './BreakChain.tsx'
 import { LeadingBreaks, renderBreaks, renderNotes } from './Breaks.tsx'
 import { EffectRow } from './EffectRow.tsx'
 import styles from './Forecast.module.css'
 import { ForecastFrame, Row, RowGroup } from './layout.tsx'
-import { NotPredicted } from './NotPredicted.tsx'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { getForecastCaveats } from './forecastCaveats.ts'
 import { failedVerdict, getPlanVerdict } from './verdict.ts'
 
 interface PlanForecastProps extends ContextProps {
   readonly impact: Impact | null
   readonly error: AppErrorBody | null
   readonly locate: OriginLocator | undefined
+  /** What the plan itself destroys, such as data. It comes right after the verdict. */
+  readonly dangers: readonly Consequence[]
+  /** Gaps of another forecast in the same view. They are listed, but do not change this verdict. */
+  readonly moreGaps?: readonly string[] | undefined
   /** Set while a review waits for the forecast. */
   readonly onSkip?: (() => void) | undefined
   /** Called when the user follows a link. */
@@ -27,13 +32,15 @@ interface PlanForecastProps extends ContextProps {
 export function PlanForecast({
   impact,
   error,
+  dangers,
+  moreGaps = [],
   onSkip,
   onNavigate,
   ...options
 }: PlanForecastProps): ReactNode {
   return (
     <ForecastFrame
-      verdict={error === null ? getPlanVerdict(impact) : failedVerdict}
+      verdict={error === null ? getPlanVerdict(impact, dangers.length) : failedVerdict}
       onNavigate={onNavigate}
       controls={
         <>
@@ -49,11 +56,12 @@ export function PlanForecast({
             </span>
           )}
           {onSkip && <Button onPress={onSkip}>Skip forecast</Button>}
-          {impact !== null && <NotPredicted {...impact} assumptions={getAssumptions(impact)} />}
+          {impact !== null && <CaveatChip caveats={getForecastCaveats({ ...impact, gaps: [...impact.gaps, ...moreGaps], assumptions: getAssumptions(impact) })} />}
         </>
       }
     >
       {error !== null && <p>{error.message}</p>}
+      <Consequences consequences={dangers} />
       {impact !== null && <Sections {...options} impact={impact} />}
     </ForecastFrame>
   )

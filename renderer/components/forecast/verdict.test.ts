@@ -17,6 +17,10 @@ test.each([
   expect(getPlanVerdict({ ...harmless, ...fields }).tone).toBe(tone)
 })
 
+test('a plan that destroys data is not good, even if nothing breaks', () => {
+  expect(getPlanVerdict(harmless, 1)).toEqual({ tone: 'warning', text: '1 effect to review' })
+})
+
 test.each([
   [{}, 'good'],
   [{ complete: false }, 'unknown'],

@@ -11,9 +11,10 @@ export interface Verdict {
 export const failedVerdict: Verdict = { tone: 'unknown', text: 'Forecast failed' }
 const runningVerdict: Verdict = { tone: 'unknown', text: 'Checking what would break…' }
 
-/** Only a finished forecast without gaps says that nothing breaks. */
+/** Only a finished forecast without gaps says that nothing breaks, and only of a plan that destroys nothing. */
 export function getPlanVerdict(
   impact: Pick<Impact, 'state' | 'breaks' | 'effects' | 'notes' | 'gaps'> | null,
+  dangerCount = 0,
 ): Verdict {
   if (impact?.state !== 'done') return runningVerdict
   const { breaks, effects, gaps } = impact
@@ -25,7 +26,7 @@ export function getPlanVerdict(
   if (laterCount > 0) return { tone: 'warning', text: `Causes ${pluralize(laterCount, 'problem')} later` }
   if (gaps.length > 0 || effects.some(({ severity }) => severity === 'unknown'))
     return { tone: 'unknown', text: 'Forecast incomplete' }
-  const concernCount = countConcerns(impact)
+  const concernCount = countConcerns(impact) + dangerCount
   if (concernCount > 0) return { tone: 'warning', text: `${pluralize(concernCount, 'effect')} to review` }
   return { tone: 'good', text: 'Nothing is predicted to break' }
 }

@@ -65,5 +65,5 @@ function formatSummary(problems: readonly EditorProblem[]): string {
     const count = problems.filter(problem => problem.severity === severity).length
     return count === 0 ? [] : [pluralize(count, severity)]
   })
-  return parts.length === 0 ? 'No problems' : parts.join(', ')
+  return parts.length === 0 ? 'No YAML errors' : parts.join(', ')
 }

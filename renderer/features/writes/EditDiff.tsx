@@ -1,3 +1,4 @@
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
@@ -6,7 +7,7 @@ import { Button, Chip, Consequences, EmptyState } from '#renderer/components/ui/
 import { diffTexts } from '#shared/diff/index.ts'
 import type { Consequence, Plan } from '#shared/ipc/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
-import { getStepStatus } from './format.ts'
+import { getStepStatus, splitDangers } from './format.ts'
 import { PatchMenu } from './PatchMenu.tsx'
 import { PlanSteps } from './StepTable.tsx'
 import { getListedSteps, getMainStep, getSendableSteps } from './sendable.ts'
@@ -20,6 +21,8 @@ export interface EditDiffProps {
   readonly plan: Plan | null
   /** The text is a patch rather than a full object. */
   readonly isPatch: boolean
+  /** The fields that the plan leaves out, because the user kept their live values. */
+  readonly keptFields: readonly string[]
   /** The review is open and shows the forecast itself. */
   readonly isReviewing: boolean
   readonly locate: OriginLocator
@@ -52,13 +55,14 @@ export function EditDiff(props: EditDiffProps) {
   )
 }
 
-interface DryRunResultProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing' | 'locate'> {
+interface DryRunResultProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing' | 'locate' | 'keptFields'> {
   readonly plan: Plan
   readonly onRecreate: (() => void) | null
 }
 
-function DryRunResult({ plan, isReviewing, locate, onRecreate, onUpdateStatus }: DryRunResultProps) {
+function DryRunResult({ plan, isReviewing, locate, keptFields, onRecreate, onUpdateStatus }: DryRunResultProps) {
   const mainStep = getMainStep(plan.steps)
+  const { dangers, others } = splitDangers(plan.consequences.filter(item => plan.canSend || isDraftNote(item)))
   const statusGroups = Map.groupBy(
     getListedSteps(plan.steps).map(step => getStepStatus(step)),
     ({ text }) => text,
@@ -81,19 +85,27 @@ function DryRunResult({ plan, isReviewing, locate, onRecreate, onUpdateStatus }:
         )}
       </div>
       <div className="scroll-page gap-2">
-        {!isReviewing && <DraftForecast plan={plan} locate={locate} />}
-        <Consequences consequences={plan.consequences.filter(item => plan.canSend || isDraftNote(item))} />
-        <PlanSteps steps={plan.steps} links={{ context: plan.context }} selection={null} />
+        {!isReviewing && <DraftForecast plan={plan} locate={locate} dangers={dangers} />}
+        {keptFields.length > 0 && (
+          <p className="hint-text">{`Keeps the live value of ${formatNameList(keptFields)}. You can change this in the review.`}</p>
+        )}
+        <PlanSteps steps={plan.steps} links={{ context: plan.context }} selection={null}>
+          <Consequences consequences={others} />
+        </PlanSteps>
       </div>
     </>
   )
 }
 
-function DraftForecast({ plan, locate }: Pick<DryRunResultProps, 'plan' | 'locate'>): ReactNode {
+interface DraftForecastProps extends Pick<DryRunResultProps, 'plan' | 'locate'> {
+  readonly dangers: readonly Consequence[]
+}
+
+function DraftForecast({ plan, locate, dangers }: DraftForecastProps): ReactNode {
   const { impact, error, isApplicable } = useForecast(plan, new Set(getSendableSteps(plan.steps)))
   // The plan is gone once it is applied.
-  if (!isApplicable || error?.reason === 'NoPlan') return null
-  return <PlanForecast context={plan.context} impact={impact} error={error} locate={locate} />
+  if (!isApplicable || error?.reason === 'NoPlan') return <Consequences consequences={dangers} />
+  return <PlanForecast context={plan.context} {...{ impact, error, locate, dangers }} />
 }
 
 /** Debounced so that diffing a long text does not slow down typing. */

@@ -2,10 +2,9 @@ import { type KeyboardEvent, type RefObject, useCallback, useEffect, useMemo, us
 import { flushSync } from 'react-dom'
 import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
 import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
-import { draftsToReview } from '#renderer/components/panels/review.ts'
+import { useReviewFlow } from './useReviewFlow.ts'
 import {
   announce,
-  announceError,
   Button,
   EmptyState,
   SplitPane,
@@ -19,18 +18,18 @@ import { useCall, useDiscovery, useIsViewActive, useSession } from '#renderer/pl
 import { getHistoryAvailability, goBack, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { type ContextId, getMinorOrNewest, parseApiVersion } from '#shared/kube/index.ts'
-import { ConflictList } from './ConflictList.tsx'
+import { keepsLiveValue } from './ownershipConflicts.ts'
 import { EditDiff } from './EditDiff.tsx'
 import { EditFooter } from './EditFooter.tsx'
 import { EditHeader } from './EditHeader.tsx'
 import { EditNotices } from './EditNotices.tsx'
-import { type ApplyMethodName, getValidationMode } from './methods.ts'
+import { getValidationMode } from './methods.ts'
 import { findOriginPosition } from './originPosition.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { RecreateDialog } from './RecreateDialog.tsx'
 import { useDraft } from './useDraft.ts'
 import { useLiveMerge } from './useLiveMerge.ts'
-import { type EditorProps, type Planner, usePlanner } from './usePlanner.ts'
+import { type EditorProps, usePlanner } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
 export interface EditViewProps extends ContextProps {
@@ -65,21 +64,18 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const celContext = useCelContext(context)
   const { plan } = planner
   const validationMode = getValidationMode(planner.choices.name, draft?.ref !== null)
-  const [reviewPlan, setReviewPlan] = useState<Plan | null>(null)
+  const { reviewPlan, ownership, review, updateStatus, closeReview } = useReviewFlow(planner, draft?.id ?? '')
   const isPatch = validationMode === 'patch'
   const isMergePaused = planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || isPatch
   const liveMerge = useLiveMerge(draftState, editorRef, isMergePaused)
-  const { review, conflictsRef } = useReviewFlow(planner, draft?.id ?? '', setReviewPlan)
   const [isSaving, setIsSaving] = useState(false)
   const recreate = useRecreate(plan, () => review('create'))
   const isSending = draft?.isSending === true
-  const closeReview = (): void => setReviewPlan(null)
   const locate = createLocator(text, isPatch, editorRef, closeReview)
   const saveInstead = (): void => {
     closeReview()
     setIsSaving(true)
   }
-  const updateStatus = (): void => void planner.planStatus().then(setReviewPlan, announceError)
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: only handles shortcuts for the buttons inside
     <div
@@ -123,22 +119,18 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
         second={
           <EditDiff
             {...{ draftState, plan, isPatch, locate }}
+            keptFields={planner.conflicts.filter(keepsLiveValue).map(({ field }) => field)}
             isReviewing={reviewPlan !== null}
             onRecreate={recreate.start}
             onUpdateStatus={updateStatus}
           />
         }
       />
-      <ConflictList
-        ref={conflictsRef}
-        conflicts={planner.conflicts}
-        showObjectNames={draft?.ref === null}
-        onResolve={planner.resolveConflicts}
-      />
       <EditFooter {...editorProps} onReview={review} isSaving={isSaving} onSavingChange={setIsSaving} />
       {reviewPlan !== null && (
         <PlanReview
           plan={reviewPlan}
+          ownership={ownership}
           locate={locate}
           onSent={planner.clearPlan}
           onSave={saveInstead}
@@ -165,35 +157,6 @@ function createLocator(
     }
     return { line: position.line, reveal }
   }
-}
-
-/** Runs a dry run, then focuses any unresolved conflicts or opens the review. */
-function useReviewFlow(planner: Planner, draftId: string, onReview: (plan: Plan) => void) {
-  const conflictsRef = useRef<HTMLElement>(null)
-  // The list may not be rendered yet when the plan arrives, so an effect moves the focus.
-  const [focusRequestCount, setFocusRequestCount] = useState(0)
-  useEffect(() => {
-    if (focusRequestCount > 0) conflictsRef.current?.focus()
-  }, [focusRequestCount])
-  const review = async (method?: ApplyMethodName): Promise<void> => {
-    const result = await planner.dryRun(method)
-    if (result === null) return
-    const { plan, isResolved } = result
-    if (!isResolved) setFocusRequestCount(count => count + 1)
-    else if (plan.canSend || plan.isReadOnly) onReview(plan)
-    else announce(describeUnsendablePlan(plan))
-  }
-  useEffect(() => {
-    if (draftsToReview.delete(draftId)) void review()
-  })
-  return { review, conflictsRef }
-}
-
-function describeUnsendablePlan({ steps }: Plan): string {
-  if (!steps.every(step => step.isUnchanged)) return 'Cannot apply: the dry run failed.'
-  return steps.some(step => step.isStatusIgnored)
-    ? 'Only the status field changed. Select “Update status…” to apply it.'
-    : 'No changes to apply.'
 }
 
 /** Captures the plan for a delete-and-recreate, so that it survives later changes to the text. */

@@ -1,4 +1,11 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { refKey } from '#shared/kube/index.ts'
+import { splitDangers } from './format.ts'
+import { type DecideOwnership, OwnershipChoice } from './OwnershipChoice.tsx'
+import { collectConflicts, type OwnershipConflict } from './ownershipConflicts.ts'
+import { RestartOffer } from './RestartOffer.tsx'
+import { type Restarts, useRestarts } from './useRestarts.ts'
+import { getClearedObjects, type StepSelection, useStepSelection } from './useStepSelection.ts'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
 import { PlanForecast } from '#renderer/components/forecast/PlanForecast.tsx'
 import { showRun } from '#renderer/components/panels/review.ts'
@@ -8,12 +15,22 @@ import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { ReviewActions } from './ReviewActions.tsx'
 import { PlanSteps } from './StepTable.tsx'
-import { getRunSteps, getSendableSteps } from './sendable.ts'
-import { useForecast } from './useForecast.ts'
+import { getMainStep, getRunSteps } from './sendable.ts'
+import { type ForecastState, useForecast } from './useForecast.ts'
 import styles from './Writes.module.css'
+
+/** The editor's decisions about the fields of other managers. */
+export interface ReviewOwnership {
+  readonly conflicts: readonly OwnershipConflict[]
+  /** False until the plan under review reflects the decisions. */
+  readonly isPlanned: boolean
+  readonly error: string | null
+  readonly onDecide: DecideOwnership
+}
 
 export interface PlanReviewProps {
   readonly plan: Plan
+  readonly ownership?: ReviewOwnership | undefined
   readonly onClose: () => void
   /** Called with the run ID after the plan is sent. */
   readonly onSent?: (run: string) => void
@@ -26,40 +43,47 @@ export interface PlanReviewProps {
 }
 
 /** Shows a plan's forecast and dry run for confirmation. This is the only place that sends a plan. */
-export function PlanReview({ plan, onClose, onSent, onSave, locate, onNavigate = onClose }: PlanReviewProps) {
+export function PlanReview(props: PlanReviewProps) {
+  const { plan, ownership, onClose, onSent, onSave, locate } = props
   const contextEntry = useContextEntry(plan.context)
-  const [confirmation, setConfirmation] = useState('')
-  const [selected, setSelected] = useState<ReadonlySet<number>>(() => new Set(getSendableSteps(plan.steps)))
+  const [typed, setTyped] = useState('')
+  const selection = useStepSelection(plan)
+  const { selected } = selection
   const { error, isBusy, ...action } = useAction()
   const forecast = useForecast(plan, selected, isBusy)
-  const send = () =>
+  const restarts = useRestarts(plan, selected, forecast.impact, isBusy)
+  const send = ({ id, steps }: Plan, indexes: ReadonlySet<number>): Promise<void> =>
     action.run(async () => {
-      const stepIndexes = [...getRunSteps(plan.steps, selected)]
-      const { run } = await engine.call('writes.send', {
-        plan: plan.id,
-        typed: confirmation,
-        steps: stepIndexes,
-      })
+      const { run } = await engine.call('writes.send', { plan: id, typed, steps: [...getRunSteps(steps, indexes)] })
       showRun(run)
       onSent?.(run)
       onClose()
     })
   const contextLabel = contextEntry?.label ?? plan.context
-  const isConfirmed = plan.confirmation === null || confirmation === plan.confirmation.text
   // The context can become read-only while the review is open.
   const isReadOnly = plan.isReadOnly || contextEntry?.isReadOnly === true
-  const isSendable = plan.canSend && !isReadOnly && selected.size > 0
-  const canSend = isSendable && isConfirmed && !isBusy && !forecast.isWaiting
+  const isSendable = plan.canSend && !isReadOnly && selected.size > 0 && ownership?.isPlanned !== false
+  const isConfirmed = ({ confirmation }: Plan): boolean => confirmation === null || typed === confirmation.text
+  const canSend = isSendable && isConfirmed(plan) && !isBusy && !forecast.isWaiting
+  const restartPlan = restarts.hasSelection ? restarts.plan : null
+  const restart = {
+    canSend: canSend && restartPlan !== null && isConfirmed(restartPlan) && !restarts.forecast.isWaiting,
+    hasBreaks: Boolean(restarts.forecast.impact?.breaks.length),
+    onSend: () => restartPlan && send(restartPlan, restarts.selected),
+  }
+  const { confirmation } = restartPlan ?? plan
   const contentRef = useRef<HTMLDivElement>(null)
+  const needsTyping = plan.confirmation !== null
   // Focus the content rather than a button, so that a stray key press cannot apply the plan.
   useEffect(() => {
-    if (plan.confirmation === null) contentRef.current?.focus()
-  }, [plan.confirmation])
-  useSendShortcut(canSend, send)
+    if (!needsTyping) contentRef.current?.focus()
+  }, [needsTyping])
+  useSendShortcut(canSend, () => send(plan, selected))
   const skip = (): void => {
     forecast.skip()
     contentRef.current?.focus()
   }
+  const failure = error?.message ?? ownership?.error
   return (
     <Dialog
       title={plan.title}
@@ -69,7 +93,8 @@ export function PlanReview({ plan, onClose, onSent, onSave, locate, onNavigate =
         <ReviewActions
           {...{ plan, canSend, locate, onSave, onClose }}
           breaks={forecast.impact?.breaks ?? []}
-          onSend={send}
+          restart={restarts.notes.length > 0 ? restart : null}
+          onSend={() => send(plan, selected)}
         />
       }
     >
@@ -80,32 +105,60 @@ export function PlanReview({ plan, onClose, onSent, onSave, locate, onNavigate =
               `${contextLabel} is read-only. To apply changes, turn off read-only mode in the context settings.`}
           </Banner>
         )}
-        {error !== null && <Banner tone="bad">{error.message}</Banner>}
-        {forecast.isApplicable && (
-          <PlanForecast
-            {...{ ...forecast, locate, onNavigate }}
-            context={plan.context}
-            onSkip={isSendable && forecast.isWaiting ? skip : undefined}
-          />
-        )}
-        <Consequences consequences={plan.consequences} />
-        <PlanSteps
-          steps={plan.steps}
-          links={{ context: plan.context, onNavigate }}
-          selection={{ selected, onChange: setSelected }}
-        />
+        {failure && <Banner tone="bad">{failure}</Banner>}
+        <ReviewContent {...props} {...{ selection, forecast, restarts }} onSkip={isSendable && forecast.isWaiting ? skip : undefined} />
       </div>
-      {plan.confirmation !== null && !isReadOnly && (
+      {confirmation !== null && !isReadOnly && (
         <TextField
-          label={`Type ${plan.confirmation.text} to confirm`}
-          description={plan.confirmation.reason}
-          value={confirmation}
+          label={`Type ${confirmation.text} to confirm`}
+          description={confirmation.reason}
+          value={typed}
           isMono
-          autoFocus
-          onChange={setConfirmation}
+          autoFocus={needsTyping}
+          onChange={setTyped}
         />
       )}
     </Dialog>
+  )
+}
+
+interface ReviewContentProps extends PlanReviewProps {
+  readonly selection: StepSelection
+  readonly forecast: ForecastState
+  readonly restarts: Restarts
+  readonly onSkip: (() => void) | undefined
+}
+
+/** The verdict and its reasons, then the change, then the choices that come with it. */
+function ReviewContent(props: ReviewContentProps): ReactNode {
+  const { plan, ownership, selection, forecast, restarts, locate, onSkip, onNavigate = props.onClose } = props
+  const { context, steps } = plan
+  const { impact, error } = forecast
+  const { dangers, others } = splitDangers(plan.consequences)
+  const cleared = getClearedObjects(plan, selection.selected)
+  const conflicts = ownership?.conflicts ?? collectConflicts(plan, [])
+  const links = { context, onNavigate }
+  return (
+    <>
+      {forecast.isApplicable ? (
+        <PlanForecast
+          {...{ context, error, dangers, locate, onNavigate, onSkip }}
+          impact={impact && { ...impact, notes: impact.notes.filter(note => !restarts.notes.includes(note)) }}
+          moreGaps={restarts.hasSelection ? restarts.forecast.impact?.gaps : undefined}
+        />
+      ) : (
+        <Consequences consequences={dangers} />
+      )}
+      <PlanSteps steps={steps} links={links} selection={selection}>
+        <OwnershipChoice
+          conflicts={conflicts.filter(({ ref }) => !cleared.has(refKey(ref)))}
+          showObjectNames={getMainStep(steps) === null}
+          onDecide={ownership?.onDecide}
+        />
+        <RestartOffer restarts={restarts} impact={impact} links={links} />
+        <Consequences consequences={others} />
+      </PlanSteps>
+    </>
   )
 }
 

@@ -11,18 +11,18 @@ interface ReviewActionsProps {
   readonly canSend: boolean
   readonly locate: OriginLocator | undefined
   readonly onSend: () => void
+  /** Null if the change needs no restart. */
+  readonly restart: { readonly canSend: boolean; readonly hasBreaks: boolean; readonly onSend: () => void } | null
   readonly onSave: (() => void) | undefined
   readonly onClose: () => void
 }
 
 /** The footer of a review. Sending is the main action only if the forecast found no break. */
 export function ReviewActions(props: ReviewActionsProps): ReactNode {
-  const { plan, breaks, canSend, locate, onSend, onSave, onClose } = props
+  const { plan, breaks, canSend, locate, restart, onSend, onSave, onClose } = props
   const contextEntry = useContextEntry(plan.context)
   const contextLabel = contextEntry?.label ?? plan.context
-  const labels = plan.steps.every(({ method }) => method === 'DELETE')
-    ? { normal: `Delete from ${contextLabel}`, anyway: 'Delete anyway' }
-    : { normal: `Apply to ${contextLabel}`, anyway: 'Apply anyway' }
+  const labels = getLabels(plan, contextLabel)
   const hasBreaks = breaks.length > 0
   const origin = breaks.find(problem => problem.origin !== null)?.origin
   const line = origin && locate?.(origin)
@@ -34,10 +34,22 @@ export function ReviewActions(props: ReviewActionsProps): ReactNode {
       </span>
       {onSave && <Button onPress={onSave}>Save as file…</Button>}
       <Button onPress={onClose}>Cancel</Button>
+      {restart && (
+        <Button isDisabled={!restart.canSend} onPress={restart.onSend}>
+          {restart.hasBreaks ? 'Apply and restart anyway' : 'Apply and restart'}
+        </Button>
+      )}
       <Button variant={hasBreaks ? 'plain' : 'primary'} keys="Mod ↵" isDisabled={!canSend} onPress={onSend}>
         <span title={contextEntry?.name}>{hasBreaks ? labels.anyway : labels.normal}</span>
       </Button>
       {line && <Button variant="primary" onPress={line.reveal}>{`Back to line ${line.line}`}</Button>}
     </>
   )
+}
+
+function getLabels({ action, steps }: Plan, contextLabel: string): Readonly<Record<'normal' | 'anyway', string>> {
+  if (action === 'drain') return { normal: `Drain in ${contextLabel}`, anyway: 'Drain anyway' }
+  return steps.every(({ method }) => method === 'DELETE')
+    ? { normal: `Delete from ${contextLabel}`, anyway: 'Delete anyway' }
+    : { normal: `Apply to ${contextLabel}`, anyway: 'Apply anyway' }
 }

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react'
+import { type ReactNode, useMemo, useState } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
@@ -30,16 +30,21 @@ export interface StepDetailProps {
   readonly step: PlanStep
   /** The step plus any ownership-only requests for the same object, in order. Defaults to just the step. */
   readonly requests?: readonly PlanStep[]
-  /** True next to the editor, where space is limited and conflicts are listed separately. */
+  /** True next to the editor, where space is limited. */
   readonly isSidePane?: boolean
+  /** False if `children` list the ownership conflicts. */
+  readonly showConflicts?: boolean
+  /** Shown between the changed fields and the diff. */
+  readonly children?: ReactNode
 }
 
 /** Previews one request: changed fields and their causes, server messages, the diff and the body. */
-export function StepDetail({ step, linkOptions, requests = [step], isSidePane = false }: StepDetailProps) {
+export function StepDetail({ step, linkOptions, requests = [step], isSidePane = false, showConflicts = true, children }: StepDetailProps) {
   return (
     <div className="stack gap-3">
-      <StepNotes step={step} linkOptions={linkOptions} isSidePane={isSidePane} />
+      <StepNotes step={step} linkOptions={linkOptions} showConflicts={showConflicts} />
       <ChangeList changes={step.changes} />
+      {children}
       <StepDiff step={step} isSidePane={isSidePane} />
       {requests.map(request => request.path !== '/' && <RequestDetails key={request.index} step={request} />)}
     </div>
@@ -65,7 +70,7 @@ function RequestDetails({
 }
 
 /** Shows the step's banners, such as errors, immutable fields and server warnings. */
-function StepNotes({ step, linkOptions, isSidePane }: StepDetailProps) {
+function StepNotes({ step, linkOptions, showConflicts }: StepDetailProps) {
   const namespace = step.ref?.namespace ?? ''
   const { problem, immutableChanges, conflicts, warnings, hasDryRun, position } = step
   return (
@@ -77,7 +82,7 @@ function StepNotes({ step, linkOptions, isSidePane }: StepDetailProps) {
         </Banner>
       )}
       {problem === undefined &&
-        !isSidePane &&
+        showConflicts &&
         [...Map.groupBy(conflicts, ({ managers }) => managers.join(', '))].map(([managers, group]) => (
           <Banner key={managers} tone="warning">
             {`Takes ownership of ${group.map(({ field }) => field).join(', ')} from ${managers}.`}

@@ -1,5 +1,6 @@
+import type { StepSelection } from './useStepSelection.ts'
 import { useVirtualizer } from '@tanstack/react-virtual'
-import { useMemo, useRef, useState } from 'react'
+import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { Button, Checkbox, Chip, FilterField } from '#renderer/components/ui/index.ts'
 import type { PlanStep } from '#shared/ipc/index.ts'
 import { escapeHidden, refKey } from '#shared/kube/index.ts'
@@ -9,25 +10,30 @@ import { StepDetail, type StepLinkOptions } from './StepDetail.tsx'
 import { findBlockers, getListedSteps, getMainStep, getSendableSteps } from './sendable.ts'
 import styles from './Writes.module.css'
 
-interface StepSelection {
-  /** Indices of the steps that will be sent. */
-  readonly selected: ReadonlySet<number>
-  readonly onChange: (selected: ReadonlySet<number>) => void
-}
-
 export interface PlanStepsProps {
   readonly links: StepLinkOptions
   readonly steps: readonly PlanStep[]
   /** Null in the editor's read-only preview. */
   readonly selection: StepSelection | null
+  /** Shown after the changed fields of a single object, or before the list of several. */
+  readonly children?: ReactNode
 }
 
 /** Previews a plan: in detail for a single object, or as a list for several. */
-export function PlanSteps({ steps, links, selection }: PlanStepsProps) {
+export function PlanSteps({ steps, links, selection, children }: PlanStepsProps) {
   const mainStep = getMainStep(steps)
-  if (steps.length === 0) return <p>No changes to apply.</p>
-  if (mainStep === null) return <StepTable steps={steps} links={links} selection={selection} />
-  return <StepDetail step={mainStep} linkOptions={links} requests={steps} isSidePane={selection === null} />
+  if (mainStep !== null)
+    return (
+      <StepDetail step={mainStep} linkOptions={links} requests={steps} isSidePane={selection === null} showConflicts={selection === null}>
+        {children}
+      </StepDetail>
+    )
+  return (
+    <>
+      {children}
+      {steps.length === 0 ? <p>No changes to apply.</p> : <StepTable steps={steps} links={links} selection={selection} />}
+    </>
+  )
 }
 
 /** A filterable list of steps (one API request each), with selection, dry run results and a detail view. */

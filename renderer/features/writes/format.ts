@@ -1,6 +1,6 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { ChangeCause, PlanStep, StepPhase } from '#shared/ipc/index.ts'
+import type { ChangeCause, Consequence, PlanStep, StepPhase } from '#shared/ipc/index.ts'
 
 /** Returns a label for the author of a change. */
 export function formatChangeAuthor({ by, text }: ChangeCause): string {
@@ -36,6 +36,12 @@ export const stepPhaseLabels: Readonly<
   blocked: { text: 'blocked', tone: 'warning' },
   unknown: { text: 'result unknown', tone: 'unknown' },
   skipped: { text: 'skipped', tone: undefined },
+}
+
+/** Dangers stand next to the verdict. The other consequences follow the change. */
+export function splitDangers(consequences: readonly Consequence[]): Readonly<Record<'dangers' | 'others', readonly Consequence[]>> {
+  const { dangers = [], others = [] } = Object.groupBy(consequences, ({ severity }) => severity === 'danger' ? 'dangers' : 'others')
+  return { dangers, others }
 }
 
 /** Appends any causes that the message does not already contain. */

@@ -49,7 +49,7 @@ export function getMethodOptions(objectExists: boolean): readonly Option[] {
 
 /**
  * Server-side apply always uses `force`, so that the dry run returns a preview despite ownership conflicts.
- * The editor requires the user to resolve them before the review opens.
+ * The review names each conflict, and lets the user keep the live value instead.
  */
 export function toWriteMethod(name: ApplyMethodName): WriteMethod {
   if (name === 'apply') return { type: 'apply', manager: 'gatehouse', force: true }

@@ -9,25 +9,23 @@ export interface OwnershipConflict extends FieldConflict {
   readonly key: string
   readonly kind: string
   readonly ref: ObjectRef
-  readonly decision: ConflictDecision | null
+  readonly decision: ConflictDecision
 }
 
-/** Returns the plan's conflicts plus previously resolved ones, so the user can revise them. */
+export const keepsLiveValue = ({ decision }: OwnershipConflict): boolean => decision !== 'force'
+
+/** Returns the plan's conflicts plus the fields that were left out of it, so the user can revise them. */
 export function collectConflicts(
   { steps }: Plan,
   previous: readonly OwnershipConflict[],
 ): readonly OwnershipConflict[] {
-  const decisions = new Map(previous.map(({ key, decision }) => [key, decision]))
-  const reported = steps.flatMap(({ ref, kind, conflicts }) =>
-    conflicts.flatMap(conflict => {
-      if (ref === null) return []
-      const key = `${refKey(ref)} ${conflict.field}`
-      // The plan force-applies every field it still reports, so only `force` counts as resolved.
-      const decision = decisions.get(key) === 'force' ? ('force' as const) : null
-      return [{ ...conflict, key, kind, ref, decision }]
-    }),
+  // The plan force-applies every field that it reports.
+  const reported = steps.flatMap(({ ref, kind, conflicts, problem }) =>
+    ref === null || problem !== undefined
+      ? []
+      : conflicts.map(conflict => ({ ...conflict, kind, ref, key: `${refKey(ref)} ${conflict.field}`, decision: 'force' as const })),
   )
-  const excluded = previous.filter(({ decision }) => decision === 'keep' || decision === 'release')
+  const excluded = previous.filter(keepsLiveValue)
   const byKey = new Map<string, OwnershipConflict>(
     [...excluded, ...reported].map(conflict => [conflict.key, conflict]),
   )

@@ -4,7 +4,7 @@ import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { type Impact, isCrdUpdate, type Plan } from '#shared/ipc/index.ts'
 
-interface ForecastState {
+export interface ForecastState {
   readonly impact: Impact | null
   readonly error: AppErrorBody | null
   /** False if no step is selected, or if the steps change no object. */
@@ -18,19 +18,19 @@ interface ForecastState {
  * The live forecast of the selected steps.
  * @param isFrozen closes the stream and keeps its last value, because a run changes the cluster that it reads
  */
-export function useForecast(plan: Plan, selected: ReadonlySet<number>, isFrozen = false): ForecastState {
+export function useForecast(plan: Plan | null, selected: ReadonlySet<number>, isFrozen = false): ForecastState {
   // Snapshots and read-only contexts reject every step, but the forecast needs no write access.
-  const isReadOnly = useContextEntry(plan.context)?.origin === 'snapshot' || plan.isReadOnly
-  const steps = plan.steps
+  const isReadOnly = useContextEntry(plan?.context ?? '')?.origin === 'snapshot' || plan?.isReadOnly
+  const steps = (plan?.steps ?? [])
     .filter(
       step => isReadOnly || selected.has(step.index) || (step.problem !== undefined && isCrdUpdate(step)),
     )
     .map(({ index }) => index)
-  const stream = useStream('impact.ofPlan', steps.length === 0 || isFrozen ? null : { plan: plan.id, steps })
+  const stream = useStream('impact.ofPlan', plan === null || steps.length === 0 || isFrozen ? null : { plan: plan.id, steps })
   const { value: impact, error } = useLastLoaded(isFrozen ? null : stream) ?? stream
   const isApplicable = steps.length > 0 && impact?.state !== 'none'
   // A busy cluster can restart a finished forecast, which must not disable Apply again.
-  const key = `${plan.id} ${steps}`
+  const key = `${plan?.id} ${steps}`
   const [releasedKey, setReleasedKey] = useState<string | null>(null)
   const isReleased = releasedKey === key || error !== null || impact?.state === 'done'
   const nextKey = isReleased ? key : null

@@ -58,9 +58,7 @@ export function usePlanner(context: ContextId, { draft, getLatestText, editCount
       const nextConflicts = collectConflicts(plan, activeConflicts)
       setResult({ plan, editCount, choices: nextChoices })
       setConflicts(nextConflicts)
-      return getLatestText() === text
-        ? { plan, isResolved: nextConflicts.every(({ decision }) => decision !== null) }
-        : null
+      return getLatestText() === text ? plan : null
     } catch (cause) {
       if (!controller.signal.aborted) setFailure({ message: errorBody(cause).message, editCount })
       return null
@@ -82,9 +80,10 @@ export function usePlanner(context: ContextId, { draft, getLatestText, editCount
     },
     /** Resolves to null if the request failed or the text changed in the meantime. */
     dryRun: (name = choices.name) => runDryRun({ ...choices, name }, conflicts),
-    resolveConflicts: (targets: readonly OwnershipConflict[], decision: ConflictDecision) =>
-      void runDryRun(
-        choices,
+    /** Plans again. The new `choices` object makes the old plan outdated, even if the dry run fails. */
+    decide: (targets: readonly OwnershipConflict[], decision: ConflictDecision) =>
+      runDryRun(
+        { ...choices },
         conflicts.map(conflict => (targets.includes(conflict) ? { ...conflict, decision } : conflict)),
       ),
     /** Plans a write of the text's `status` to the status subresource. */

@@ -54,7 +54,7 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
   await page.getByRole('button', { name: 'Cancel', exact: true }).click()
 
   await problems.getByRole('button', { name: 'Change to replicas' }).click()
-  await expect(problems).toContainText('No problems')
+  await expect(problems).toContainText('No YAML errors')
   await replaceLine(page, '- expression', '- expression: object.spec')
   await page.keyboard.type('.min')
   await expect(page.getByRole('option', { name: /minReadySeconds/ })).toBeVisible()

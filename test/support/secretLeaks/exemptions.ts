@@ -31,6 +31,7 @@ export const exemptOutputs: Readonly<Record<string, readonly (keyof Contract)[]>
     'diagnostics.writeBundle',
     'diagnostics.saveImage',
     'writes.planRetry',
+    'operations.addRestarts',
   ],
   'reads only schemas, permissions or metrics': [
     'admission.functions',

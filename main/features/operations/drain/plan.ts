@@ -78,6 +78,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   ]
   return {
     title: formatTitle('Drain', ctx.info, refsOf(targets)),
+    action: 'drain',
     requests,
     consequences: [
       ...describeEvictions(evictable, toCordon),

@@ -36,9 +36,13 @@ export async function updateDraftAfterRun(
 ): Promise<void> {
   const { draftId, draftText } = run.storedPlan
   if (draftId === null || !drafts.summaries.get().some(({ id }) => id === draftId)) return
-  const { phase, counts } = run.state.get()
+  const { counts, steps } = run.state.get()
+  const isApplied = steps.every(
+    ({ index, phase }) =>
+      phase === 'done' || phase === 'unchanged' || run.storedPlan.steps[index]?.request.isFollowUp,
+  )
   try {
-    if (phase === 'done' && counts.skipped === 0 && drafts.find(draftId).text === draftText)
+    if (isApplied && drafts.find(draftId).text === draftText)
       await drafts.discard(draftId)
     else if (counts.unknown > 0) drafts.markOutcomeUnknown(draftId)
     else await drafts.updateMetadata(draftId, { state: 'open', pending: [], ...describeOutcome(run) })

@@ -5,7 +5,7 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
 import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
-import type { PlanRequest, WritesDependencies } from '../types.ts'
+import type { FollowUps, PlannedRequest, PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
 import { withPredictions } from './predictions.ts'
@@ -57,7 +57,7 @@ export class Plans {
     signal: AbortSignal,
     source: Pick<StoredPlan, 'draftId' | 'draftText' | 'previousRun'> = { draftId: null },
   ): Promise<Plan> {
-    const { title, requests, consequences = [], getConsequences, confirmation } = input
+    const { title, action, requests, consequences = [], getConsequences, confirmation } = input
     const api = this.#deps.contexts.get(context)
     const steps = await this.#planSteps(api, requests, signal)
     const { isReadOnly } = api.session
@@ -69,12 +69,13 @@ export class Plans {
     const plan: Plan = {
       id: randomUUID(),
       ...{ title, context, isReadOnly },
+      ...(action && { action }),
       steps: limitPreviewSize(steps),
       consequences: [
         // An undo includes the review of a deletion, which has the same warnings.
         ...consequences.filter(({ text }) => !readOnlyWarnings.includes(text)),
         ...(getConsequences?.(steps) ?? []),
-        ...groupEffects(steps, step => getToolWarnings(step).map(text => ({ severity: 'warning', text }))),
+        ...groupToolWarnings(steps),
         ...readOnlyWarnings.map((text): Consequence => ({ severity: 'warning', text, refs: [], total: 0 })),
         ...(isReadOnly ? [createReadOnlyNotice(this.#deps.settings.readOnlyReason)] : []),
       ],
@@ -87,6 +88,33 @@ export class Plans {
         steps.some(({ step }) => step.problem === undefined && !step.isUnchanged && !step.isOwnershipOnly),
     }
     this.#store({ plan, steps, input, ...source })
+    return plan
+  }
+
+  /** Keeps the dry runs of the plan's own steps, so that both plans make the same change. */
+  async extend(
+    context: ContextId,
+    id: string,
+    { requests, consequences = [], needs }: FollowUps,
+    signal: AbortSignal,
+  ): Promise<Plan> {
+    const stored = this.find(id)
+    if (stored.plan.context !== context) throw appError('invalid', 'The plan belongs to another context.')
+    const followUps = requests.map((request): PlannedRequest => {
+      const needed = stored.steps.filter(own => !own.step.isOwnershipOnly && needs(request, own.request))
+      if (needed.length === 0) throw appError('invalid', `The change does not need “${request.title}”.`)
+      return { ...request, isFollowUp: true, dependsOn: needed.map(({ step }) => step.index) }
+    })
+    const added = await this.#planSteps(this.#deps.contexts.get(context), followUps, signal, stored.steps)
+    const steps = [...stored.steps, ...added]
+    const plan: Plan = {
+      ...stored.plan,
+      id: randomUUID(),
+      steps: limitPreviewSize(steps),
+      consequences: [...stored.plan.consequences, ...consequences, ...groupToolWarnings(added)],
+      confirmation: confirmIfNotPreviewed(added, stored.plan.confirmation),
+    }
+    this.#store({ ...stored, plan, steps })
     return plan
   }
 
@@ -142,6 +170,7 @@ export class Plans {
     api: ApiClient,
     requests: PlanRequest['requests'],
     signal: AbortSignal,
+    earlier: readonly PlannedStep[] = [],
   ): Promise<readonly PlannedStep[]> {
     const stepContext = {
       api,
@@ -153,13 +182,11 @@ export class Plans {
       traceBudget: { remaining: maxTraces },
     }
     const pending = mapConcurrent([...requests.entries()], dryRunConcurrency, ([index, request]) =>
-      planStep(request, index, stepContext),
+      planStep(request, earlier.length + index, stepContext),
     )
     const steps = await raceWithAbort(pending, signal)
-    return withPredictions(
-      steps.map(step => deferDependentError(step, steps)),
-      stepContext,
-    )
+    const joined = [...earlier, ...steps.map(step => deferDependentError(step, steps))]
+    return (await withPredictions(joined, stepContext)).slice(earlier.length)
   }
 
   #applyConfirmationSettings(context: ContextId, confirmation: Plan['confirmation']): Plan['confirmation'] {
@@ -186,6 +213,10 @@ export class Plans {
     const now = this.#deps.clock.elapsed()
     for (const [id, { createdAt }] of this.#cache) if (now - createdAt > planTtlMs) this.#cache.delete(id)
   }
+}
+
+function groupToolWarnings(steps: readonly PlannedStep[]): readonly Consequence[] {
+  return groupEffects(steps, step => getToolWarnings(step).map(text => ({ severity: 'warning', text })))
 }
 
 /** A write that could not be previewed needs a typed confirmation. */

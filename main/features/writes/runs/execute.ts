@@ -75,6 +75,34 @@ async function sendStep(
   }
 }
 
+/**
+ * Runs `execute` for a plan's own steps, then `executeFollowUps` for the follow-ups whose changes were applied.
+ * An operation's executor knows nothing about follow-ups.
+ */
+export function withFollowUps(execute: Executor, executeFollowUps: Executor): Executor {
+  return async (run, steps, signal, indices) => {
+    const { own = [], followUps = [] } = Object.groupBy(indices, index =>
+      steps[index]?.isFollowUp ? 'followUps' : 'own',
+    )
+    const ownSteps = steps.filter(({ isFollowUp }) => !isFollowUp)
+    await execute(run, ownSteps, signal, own)
+    if (signal.aborted || followUps.length === 0) return
+    for (const index of followUps) {
+      const unapplied = findUnapplied(steps[index]?.dependsOn ?? [], run.getPhase)
+      if (unapplied !== undefined)
+        run.setState(index, { phase: 'failed', error: prerequisiteError(steps[unapplied]) })
+    }
+    const ready = followUps.filter(index => run.getPhase(index) === 'waiting')
+    await executeFollowUps(run, steps, signal, ready)
+  }
+}
+
+/** The step that keeps a follow-up from being sent. One of its steps must be applied, and none may have failed. */
+export function findUnapplied(dependsOn: readonly number[], getPhase: RunHandle['getPhase']): number | undefined {
+  const sent = dependsOn.filter(index => !['skipped', 'unchanged'].includes(getPhase(index)))
+  return sent.length === 0 ? dependsOn[0] : sent.find(index => getPhase(index) !== 'done')
+}
+
 function prerequisiteError(prerequisite: PlannedRequest | undefined): AppErrorBody {
   return {
     kind: 'invalid',

@@ -1,3 +1,4 @@
+import { withFollowUps } from './execute.ts'
 import { randomUUID } from 'node:crypto'
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
 import { appError, isAppError } from '#shared/errors/index.ts'
@@ -115,7 +116,8 @@ export class LiveRun {
     }
     try {
       const requests = this.storedPlan.steps.map(({ request }) => request)
-      await (this.storedPlan.input.execute ?? this.#deps.execute)(handle, requests, signal, indices)
+      const execute = withFollowUps(this.storedPlan.input.execute ?? this.#deps.execute, this.#deps.execute)
+      await execute(handle, requests, signal, indices)
     } catch (error) {
       // Cancellation is expected, and an AppError is already recorded on its step.
       if (!signal.aborted && !isAppError(error)) this.#deps.onInternalError(error)
