@@ -67,3 +67,11 @@ export async function focusMainView(page: Page, modifier = 'ControlOrMeta'): Pro
   await page.keyboard.press(`${modifier}+Shift+ArrowUp`)
   await expect(page.locator('[data-view-active] :focus')).toHaveCount(1)
 }
+
+/** Opens an object from the search. This is one action. */
+export async function openByName(page: Page, name: string, option: RegExp): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+k')
+  await expect(page.getByRole('dialog', { name: 'Command palette' })).toBeVisible()
+  await page.keyboard.type(name)
+  await page.getByRole('option', { name: option }).first().click()
+}

@@ -3,7 +3,9 @@ import { goTo, runCommand } from './navigation.ts'
 
 /** The button that sends a plan, whether or not the forecast found a break. */
 export const sendButton = (page: Page): Locator =>
-  page.getByRole('dialog').getByRole('button', { name: /^(Apply to|Delete from|Drain in|(Apply|Delete|Drain) anyway)/ })
+  page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^(Apply to|Delete from|Drain in|(Apply|Delete|Drain) anyway)/ })
 
 export const dialogForecast = (page: Page): Locator =>
   page.getByRole('dialog').getByRole('region', { name: 'Forecast' })

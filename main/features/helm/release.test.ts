@@ -106,6 +106,27 @@ it('shows booleans and numbers, and hides strings', () => {
     expect(values).toContain(line)
 })
 
+it('shows the strings that the manifest shows, unless they may be secret', () => {
+  const pod = `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{
+    image: "registry.example.com:5000/shop/web:v2", args: [debug, hunter2, copied-value]}]}}`
+  const image = { registry: 'registry.example.com:5000', repository: 'shop/web', tag: 'v2' }
+  const config = {
+    image,
+    level: 'debug',
+    password: 'hunter2',
+    a: 'copied-value',
+    b: 'only-in-secret',
+    c: 'deb',
+  }
+  const manifest = [pod, secret('"db://copied-value@db"'), secret('only-in-secret')]
+    .map(yamlDocument)
+    .join('')
+  const values = maskedValues(config, manifest)
+  for (const [key, value] of Object.entries({ ...image, level: 'debug' }))
+    expect(values).toContain(`${key}: ${value}`)
+  for (const key of ['password', 'a', 'b', 'c']) expect(values).toContain(`${key}: (hidden)`)
+})
+
 it.each<[object, string?]>([
   ...['password', 'dbPass', 'DBPass', 'API_KEY', 'apikey', 'pin', 'tokens'].map((key): [object] => [
     { [key]: 7654321 },

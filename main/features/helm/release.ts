@@ -17,7 +17,7 @@ import { maskQuotedSecrets } from '#shared/secrets/index.ts'
 import { describesFailure } from './failure.ts'
 import { type ManifestObjects, maskManifest, parseManifestObjects } from './manifest.ts'
 import { type Mask, maskObject, maskValues } from './mask.ts'
-import { createValueMask } from './values.ts'
+import { collectVisibleStrings, createValueMask } from './values.ts'
 
 const maxDescriptionLength = 4000
 const maxNameLength = 300
@@ -85,7 +85,10 @@ const parseManifests = (release: Fields): readonly [manifest: ManifestObjects, h
 const createMask = (manifests: readonly ManifestObjects[]): Mask =>
   manifests.some(({ invalidDocumentCount }) => invalidDocumentCount > 0)
     ? maskValues
-    : createValueMask([...collectSecretValues(manifests)])
+    : createValueMask(
+        [...collectSecretValues(manifests)],
+        collectVisibleStrings(manifests.flatMap(({ objects }) => objects)),
+      )
 
 export function getReleaseContent(release: Fields, reveal: boolean): HelmContent {
   const mask: Mask = reveal ? value => value : createMask(parseManifests(release))

@@ -1,6 +1,6 @@
 /** Decides which release values are safe to show unmasked. */
 import { at, isMapping, listOf, mapValues, textAt } from '#shared/kube/index.ts'
-import { type Mask, maskValues } from './mask.ts'
+import { type Mask, maskObject, maskValues } from './mask.ts'
 
 const secretSubstringPattern =
   /secret|passw|passphrase|passcode|token|credential|(api|access|private)key|licen[cs]e/i
@@ -13,8 +13,37 @@ const isSecretName = (name: string): boolean =>
   secretSubstringPattern.test(name) ||
   name.split(/[^a-zA-Z]|(?<=[a-z])(?=[A-Z])|(?=[A-Z][a-z])/).some(word => secretWordPattern.test(word))
 
-/** Shows booleans, numbers and null, unless the key looks sensitive or the value is in `secretValues`. */
-export function createValueMask(secretValues: readonly string[]): Mask {
+/** The strings that masked objects show in full, and the registry, repository, tag and digest of their images. */
+export function collectVisibleStrings(objects: readonly unknown[]): ReadonlySet<string> {
+  const strings = new Set<string>()
+  const collect = (value: unknown, key: string): void => {
+    if (typeof value === 'string')
+      for (const text of key === 'image' ? splitImage(value) : [value]) strings.add(text)
+    else if (Array.isArray(value)) for (const item of value) collect(item, key)
+    else if (isMapping(value)) for (const [name, child] of Object.entries(value)) collect(child, name)
+  }
+  for (const object of objects) collect(maskObject(object), '')
+  return strings
+}
+
+function splitImage(image: string): readonly string[] {
+  const [tagged = '', digest] = image.split('@')
+  const tagStart = tagged.lastIndexOf(':')
+  const hasTag = tagStart > tagged.lastIndexOf('/')
+  const repository = hasTag ? tagged.slice(0, tagStart) : tagged
+  const [registry = '', ...path] = repository.split('/')
+  return [image, repository, registry, path.join('/'), hasTag && tagged.slice(tagStart + 1), digest].filter(
+    (part): part is string => Boolean(part),
+  )
+}
+
+/**
+ * Shows booleans, numbers, null and the `visibleStrings`, unless the key looks sensitive or the value is in
+ * `secretValues`.
+ */
+export function createValueMask(secretValues: readonly string[], visibleStrings: ReadonlySet<string>): Mask {
+  const isVisibleString = (value: unknown): boolean =>
+    typeof value === 'string' && visibleStrings.has(value) && !secretValues.some(text => text.includes(value))
   const exactValues = new Set(secretValues.map(text => text.trim()))
   const secretNumbers = [...new Set(secretValues.join(' ').match(/\d[\d.e+]{2,}/g))].join(' ')
   const appearsInSecret = (value: number): boolean =>
@@ -36,7 +65,7 @@ export function createValueMask(secretValues: readonly string[]): Mask {
     const isSafe =
       typeof value === 'number'
         ? !appearsInSecret(Math.abs(value))
-        : typeof value === 'boolean' || value === null
+        : typeof value === 'boolean' || value === null || isVisibleString(value)
     return isSafe && !exactValues.has(String(value)) ? value : maskValues(value, previous)
   }
   return mask

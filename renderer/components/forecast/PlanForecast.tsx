@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ObjectName } from '#renderer/components/problems/CauseNotice.tsx'
 import { Button, Consequences } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Consequence, Impact, ImpactEffect } from '#shared/ipc/index.ts'
@@ -9,9 +10,8 @@ import type { OriginLocator } from './BreakChain.tsx'
 import { LeadingBreaks, renderBreaks, renderNotes } from './Breaks.tsx'
 import { EffectRow } from './EffectRow.tsx'
 import styles from './Forecast.module.css'
-import { ForecastFrame, Row, RowGroup } from './layout.tsx'
-import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { getForecastCaveats } from './forecastCaveats.ts'
+import { ForecastFrame, Row, RowGroup } from './layout.tsx'
 import { failedVerdict, getPlanVerdict } from './verdict.ts'
 
 interface PlanForecastProps extends ContextProps {
@@ -56,7 +56,15 @@ export function PlanForecast({
             </span>
           )}
           {onSkip && <Button onPress={onSkip}>Skip forecast</Button>}
-          {impact !== null && <CaveatChip caveats={getForecastCaveats({ ...impact, gaps: [...impact.gaps, ...moreGaps], assumptions: getAssumptions(impact) })} />}
+          {impact !== null && (
+            <CaveatChip
+              caveats={getForecastCaveats({
+                ...impact,
+                gaps: [...impact.gaps, ...moreGaps],
+                assumptions: getAssumptions(impact),
+              })}
+            />
+          )}
         </>
       }
     >

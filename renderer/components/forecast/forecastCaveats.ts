@@ -1,4 +1,5 @@
-import { type TextCaveat, toAssumption, toGap } from '#renderer/components/view/CaveatScope.tsx'
+import type { Caveat } from '#renderer/components/view/CaveatChip.tsx'
+import { toAssumption, toGap } from '#renderer/components/view/CaveatScope.tsx'
 
 interface ForecastLimits {
   readonly notPredicted: readonly string[]
@@ -6,7 +7,11 @@ interface ForecastLimits {
   readonly assumptions?: readonly string[]
 }
 
-export function getForecastCaveats({ notPredicted, gaps, assumptions = [] }: ForecastLimits): readonly TextCaveat[] {
+export function getForecastCaveats({
+  notPredicted,
+  gaps,
+  assumptions = [],
+}: ForecastLimits): readonly Caveat[] {
   return [
     ...gaps.map(toGap),
     ...(notPredicted.length === 0 ? [] : [toAssumption(`Never predicted: ${notPredicted.join(', ')}.`)]),

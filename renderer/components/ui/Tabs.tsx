@@ -16,21 +16,26 @@ export interface TabsProps {
   readonly selected: string
   readonly onSelect: (id: string) => void
   /** Content of the selected tab. */
+  /** Shown at the end of the row of tabs. */
+  readonly end?: ReactNode
   readonly children: ReactNode
 }
 
 /** Tabs that follow the ARIA APG keyboard pattern. Only the selected tab's content is mounted. */
-export function Tabs({ label, items, selected, onSelect, children }: TabsProps) {
+export function Tabs({ label, items, selected, onSelect, end, children }: TabsProps) {
   return (
     <AriaTabs className="fill-column" selectedKey={selected} onSelectionChange={key => onSelect(String(key))}>
-      <TabList className={styles.list ?? ''} aria-label={label}>
-        {items.map(item => (
-          <Tab key={item.id} id={item.id} className={styles.tab ?? ''}>
-            {item.title}
-            {item.badge}
-          </Tab>
-        ))}
-      </TabList>
+      <div className={styles.bar}>
+        <TabList className={styles.list ?? ''} aria-label={label}>
+          {items.map(item => (
+            <Tab key={item.id} id={item.id} className={styles.tab ?? ''}>
+              {item.title}
+              {item.badge}
+            </Tab>
+          ))}
+        </TabList>
+        {end}
+      </div>
       {items.map(item => (
         <TabPanel key={item.id} id={item.id} className={styles.panel ?? ''}>
           {item.id === selected ? children : null}

@@ -1,6 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { ObjectName } from '#renderer/components/problems/CauseNotice.tsx'
 import { Button, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toGap } from '#renderer/components/view/CaveatScope.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { UpgradeIssue, UpgradeVerdict } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
@@ -55,20 +57,13 @@ export function ReportGroup<Item>({
 
 export function Verdict({ report }: { readonly report: UpgradeVerdict }): ReactNode {
   return (
-    <>
+    <div className="wrapping-row">
       <p role="status" className="row view-title primary-text">
         <StatusIcon tone={report.tone} />
         {report.headline}
       </p>
-      <ReportGroup
-        title="Not checked"
-        tone="unknown"
-        isFolded={report.tone === 'bad'}
-        items={report.incomplete}
-      >
-        {message => <p>{message}</p>}
-      </ReportGroup>
-    </>
+      <CaveatChip caveats={report.incomplete.map(toGap)} />
+    </div>
   )
 }
 

@@ -4,11 +4,7 @@ import { useStableValue } from '#renderer/platform/live/index.ts'
 import { type Caveat, CaveatChip } from './CaveatChip.tsx'
 import { omitKeys } from './omitKeys.ts'
 
-export interface TextCaveat extends Caveat {
-  readonly detail?: string | undefined
-}
-
-type CaveatsBySection = Readonly<Record<string, readonly TextCaveat[]>>
+type CaveatsBySection = Readonly<Record<string, readonly Caveat[]>>
 
 const createCaveatStore = (): StoreApi<CaveatsBySection> => create<CaveatsBySection>()(() => ({}))
 const CaveatStore = createContext(createCaveatStore())
@@ -20,20 +16,23 @@ export function CaveatScope({ children }: { readonly children: ReactNode }): Rea
 }
 
 /** Adds caveats to the chip of the enclosing scope. */
-export function useCaveats(caveats: readonly TextCaveat[]): void {
+export function useCaveats(caveats: readonly Caveat[]): void {
   const store = use(CaveatStore)
   const id = useId()
-  const stableCaveats = useStableValue(JSON.stringify(caveats), caveats)
+  const stableCaveats = useStableValue(caveats.map(getKey).join('\n'), caveats)
   useEffect(() => {
     store.setState({ [id]: stableCaveats })
     return () => store.setState(omitKeys(store.getState(), id), true)
   }, [store, id, stableCaveats])
 }
 
+const getKey = ({ type, text, detail }: Caveat): string =>
+  `${type} ${text} ${typeof detail === 'string' ? detail : ''}`
+
 /** The chip of the enclosing scope. */
 export function ScopeCaveatChip(): ReactNode {
   return <CaveatChip caveats={Object.values(useStore(use(CaveatStore))).flat()} />
 }
 
-export const toGap = (text: string): TextCaveat => ({ type: 'gap', text })
-export const toAssumption = (text: string): TextCaveat => ({ type: 'assumption', text })
+export const toGap = (text: string): Caveat => ({ type: 'gap', text })
+export const toAssumption = (text: string): Caveat => ({ type: 'assumption', text })

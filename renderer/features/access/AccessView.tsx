@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react'
-import { Banner, EmptyState, Tabs } from '#renderer/components/ui/index.ts'
+import { EmptyState, Tabs } from '#renderer/components/ui/index.ts'
+import { CaveatScope, ScopeCaveatChip, toGap, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { type AccessParams, navigate, urlFor } from '#renderer/routing/index.ts'
@@ -46,7 +48,15 @@ interface AccessViewProps extends ContextProps {
 }
 
 /** The Access view, with tabs for RBAC queries, escalation risks and flow control. */
-export function AccessView({ context, params }: AccessViewProps): ReactNode {
+export function AccessView(props: AccessViewProps): ReactNode {
+  return (
+    <CaveatScope>
+      <AccessTabs {...props} />
+    </CaveatScope>
+  )
+}
+
+function AccessTabs({ context, params }: AccessViewProps): ReactNode {
   const query = toQuery(params)
   const { value, error } = useStream('access.view', { context, query }, { updateWith: 'query' })
   const isCurrent =
@@ -61,6 +71,9 @@ export function AccessView({ context, params }: AccessViewProps): ReactNode {
   // The user's own permissions come from the API server, so unreadable roles do not matter.
   const isFromRulesReview =
     typeof result === 'object' && result?.type === 'permissions' && result.isFromRulesReview
+  const usedSources = isFromRulesReview ? [] : sources
+  const caveats = [...getSourceCaveats(usedSources), ...malformedMessages.map(toGap)]
+  useCaveats(caveats)
   return (
     <div className={viewStyles.view} aria-busy={result === null}>
       <Tabs
@@ -68,17 +81,18 @@ export function AccessView({ context, params }: AccessViewProps): ReactNode {
         items={tabs}
         selected={query.type}
         onSelect={tab => onChange({ tab: tab === 'whoCan' ? '' : tab })}
+        end={
+          <>
+            {caveats.length > 0 && <span className="hint-text">Results are incomplete</span>}
+            <ScopeCaveatChip />
+          </>
+        }
       >
         <div className={styles.panel}>
           {query.type !== 'risks' && (
             <QueryBar {...{ context, params, query, onChange }} subjects={value?.subjects ?? noSubjects} />
           )}
-          {value !== null && (
-            <SourceBanners context={context} sources={isFromRulesReview ? [] : sources} error={error} />
-          )}
-          {malformedMessages.length > 0 && (
-            <Banner tone="unknown">Results are incomplete. {malformedMessages.slice(0, 3).join(' ')}</Banner>
-          )}
+          {value !== null && <ConnectionBanners context={context} sources={usedSources} error={error} />}
           {result === null ? (
             <LoadingOrError noun="permissions" loadingTitle="Loading…" error={error} />
           ) : typeof result === 'string' ? (

@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { EmptyState } from '#renderer/components/ui/index.ts'
+import { toAssumption, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { FlowResult } from '#shared/ipc/index.ts'
 import styles from './Access.module.css'
@@ -10,6 +11,7 @@ const columns = [column('Name'), column('Precedence', 'integer'), column('Priori
 const resource = { group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resource: 'flowschemas' }
 
 export function FlowControl({ context, params, result, gaps }: TabProps<FlowResult>): ReactNode {
+  useCaveats([toAssumption('The matching FlowSchema with the lowest precedence number applies.')])
   const { schemas, match } = result
   const rows = useMemo(
     () =>
@@ -54,9 +56,6 @@ export function FlowControl({ context, params, result, gaps }: TabProps<FlowResu
         initialSort={{ column: 'Precedence', descending: false }}
         onOpen={({ name }) => navigate(urlFor.object(context, { resource, namespace: '', name }))}
       />
-      <p className="footnote-line footer-bar">
-        The matching FlowSchema with the lowest precedence number applies.
-      </p>
     </>
   )
 }

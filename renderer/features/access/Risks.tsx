@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
+import { toAssumption, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
@@ -25,6 +26,7 @@ export function Risks({ context, result, gaps }: TabProps<RisksResult>): ReactNo
     isShown(isDefault, `${rbacLabel(ref)} ${message}`),
   )
   const defaultCount = [...result.paths, ...result.problems].filter(({ isDefault }) => isDefault).length
+  useCaveats([toAssumption('Paths follow RBAC only. Admission policies can block a step.')])
   const emptyTitle = gaps.length > 0 ? 'No risks found in what could be checked' : 'No risks found'
   const renderPath = (path: EscalationPath): ReactNode => (
     <PathItem key={subjectKey(path.subject)} context={context} path={path} />
@@ -68,7 +70,6 @@ export function Risks({ context, result, gaps }: TabProps<RisksResult>): ReactNo
           />
         </div>
       )}
-      <p className="footnote-line footer-bar">Paths follow RBAC only. Admission policies can block a step.</p>
     </>
   )
 }

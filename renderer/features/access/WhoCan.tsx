@@ -4,6 +4,7 @@ import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { GraphEdge, GraphGroup, GraphNode } from '#renderer/components/graph/model.ts'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#renderer/components/ui/index.ts'
+import { toAssumption, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
@@ -60,6 +61,18 @@ export function WhoCan({ context, result, query, onChange, gaps }: QueryTabProps
       : []),
     ...result.warnings,
   ]
+  useCaveats(
+    [
+      ...notes,
+      query.verb === readVerbs && 'Read means get, list or watch: each returns the full object.',
+      request.name === '' &&
+        request.path === '' &&
+        'Grants for a single object appear when you enter its name.',
+      'Node and webhook authorizers can allow more.',
+    ]
+      .filter(text => text !== false)
+      .map(toAssumption),
+  )
   const [showDefaults, setShowDefaults] = useState(false)
   const [activeKey, setActiveKey] = useState<string | null>(null)
   const onActiveChange = useCallback((row: LocalRow | null) => setActiveKey(row?.key ?? null), [])
@@ -128,14 +141,6 @@ export function WhoCan({ context, result, query, onChange, gaps }: QueryTabProps
           )
         }
       />
-      <p className="footnote-line footer-bar">
-        {notes.map(note => `${note} `)}
-        {query.verb === readVerbs && 'Read means get, list or watch: each returns the full object. '}
-        {request.name === '' &&
-          request.path === '' &&
-          'Grants for a single object appear when you enter its name. '}
-        Node and webhook authorizers can allow more.
-      </p>
     </>
   )
 }

@@ -1,16 +1,20 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import { filterRows, LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
-import { Banner, Button, NoMatches, SplitPane } from '#renderer/components/ui/index.ts'
+import { Button, NoMatches, SplitPane } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toGap } from '#renderer/components/view/CaveatScope.tsx'
 import { isStale } from '#renderer/components/view/isStale.ts'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
+import { ConnectionBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
+import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
 import { sortBySeverity } from '#shared/admission/findings/types.ts'
 import type { ApiEntry } from '#shared/ipc/index.ts'
+import { isLoading, type SourceLoadState } from '#shared/kube/index.ts'
 import { ApiDetail, renderField } from './ApiDetail.tsx'
 import { columns, toRows } from './rows.ts'
 
@@ -35,16 +39,12 @@ export function ApisView({ context, name }: ApisViewProps): ReactNode {
     )
   return (
     <div className={styles.view}>
-      <SourceBanners
-        context={context}
-        sources={sources.filter(({ state }) => state !== 'notServed')}
-        error={error}
-      />
+      <ConnectionBanners context={context} sources={sources} error={error} />
       <ApiTable
         context={context}
         name={name}
         entries={entries}
-        isLoading={sources.some(({ state }) => state === 'loading')}
+        sources={sources.filter(({ state }) => state !== 'notServed')}
       />
     </div>
   )
@@ -52,11 +52,11 @@ export function ApisView({ context, name }: ApisViewProps): ReactNode {
 
 interface ApiTableProps extends ApisViewProps {
   readonly entries: readonly ApiEntry[]
-  readonly isLoading: boolean
+  readonly sources: readonly SourceLoadState[]
 }
 
 /** Opens the slower streams, so that they start after the first rows. */
-function ApiTable({ context, name, entries, isLoading }: ApiTableProps): ReactNode {
+function ApiTable({ context, name, entries, sources }: ApiTableProps): ReactNode {
   const [filter, setFilter] = useState('')
   const [refreshCount, setRefreshCount] = useState(0)
   const { value: scan, error } = useStream('apis.scan', { context, withCounts: true, refreshCount })
@@ -78,8 +78,12 @@ function ApiTable({ context, name, entries, isLoading }: ApiTableProps): ReactNo
     [context, byName],
   )
   const selected = byName.get(name)
-  const isChecking = isLoading || scan?.pendingCount !== 0 || admission?.pendingCount !== 0
-  const isIncomplete = Boolean(scan?.notes.length) || admission?.sources.some(source => source.error)
+  const isChecking = isLoading(sources) || scan?.pendingCount !== 0 || admission?.pendingCount !== 0
+  const caveats = [
+    ...getSourceCaveats([...sources, ...(admission?.sources.filter(source => source.error) ?? [])]),
+    ...(scan?.notes ?? []).map(toGap),
+    ...(error === null ? [] : [toGap(`Could not check the CRDs: ${error.message}`)]),
+  ]
   const table = (
     <LocalTable
       {...{ context, columns, rows, initialSort, renderCell, reveal }}
@@ -96,14 +100,14 @@ function ApiTable({ context, name, entries, isLoading }: ApiTableProps): ReactNo
   )
   return (
     <>
-      {error !== null && <Banner tone="unknown">Could not check the CRDs: {error.message}</Banner>}
       <div className={styles.toolbar}>
         <TextFilter label="Filter APIs" value={filter} onChange={setFilter} />
         <span className={styles.gap} />
-        {isIncomplete && <a href={urlFor.findings(context)}>Check incomplete</a>}
+        {caveats.length > 0 && <a href={urlFor.findings(context)}>Check incomplete</a>}
         <span className={styles.hint}>
           {isChecking ? 'Checking…' : `${rows.length} of ${allRows.length}`}
         </span>
+        <CaveatChip caveats={caveats} />
         <Button onPress={() => setRefreshCount(refreshCount + 1)}>Refresh counts</Button>
       </div>
       {rows.length === 0 ? (

@@ -1,13 +1,14 @@
 import { useMemo, useState } from 'react'
 import { column, type LocalRow } from '#renderer/components/table/index.ts'
 import {
-  Banner,
   Button,
   EmptyState,
   FilterField,
   Loading,
   MultiSelect,
 } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toGap } from '#renderer/components/view/CaveatScope.tsx'
 import { useContextEntry, useDiscovery, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { KindComparison, ObjectDifference } from '#shared/ipc/index.ts'
@@ -144,10 +145,14 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
         <span className="hint-text">
           {`${counts.different} different · ${counts.onlyBefore} only in ${labels[0]} · ${counts.onlyAfter} only in ${labels[1]} · ${counts.same} equal`}
         </span>
+        {total > rows.length && (
+          <CaveatChip
+            caveats={[
+              toGap(`Showing ${rows.length.toLocaleString('en')} of ${pluralize(total, 'difference')}.`),
+            ]}
+          />
+        )}
       </div>
-      {total > rows.length && (
-        <Banner tone="unknown">{`Showing ${rows.length.toLocaleString('en')} of ${pluralize(total, 'difference')}.`}</Banner>
-      )}
       <RowsAndDetail
         label="Differences"
         context={before}

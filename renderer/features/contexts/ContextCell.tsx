@@ -9,12 +9,20 @@ export interface ContextCellProps {
   readonly entry: ContextEntry
   readonly row: Row
   readonly column: DisplayColumn
+  readonly onOpen: () => void
 }
 
-export function ContextCell({ entry, row, column }: ContextCellProps) {
-  if (column.type === 'name') return <NameCell entry={entry} />
+export function ContextCell({ entry, row, column, onOpen }: ContextCellProps) {
+  if (column.type === 'name') return <NameCell entry={entry} onOpen={onOpen} />
   const cell = column.type === 'cell' ? row.cells[column.index] : null
   switch (column.name) {
+    case 'Action':
+      // Enter opens the row, so the button is not a tab stop.
+      return (
+        <button type="button" className={styles.open} aria-label={`Open ${entry.label}`} tabIndex={-1} onClick={onOpen}>
+          Open
+        </button>
+      )
     case 'File':
       return <span title={entry.source}>{truncatePath(String(cell))}</span>
     case 'Read-only':
@@ -26,13 +34,13 @@ export function ContextCell({ entry, row, column }: ContextCellProps) {
   }
 }
 
-function NameCell({ entry }: { readonly entry: ContextEntry }) {
+function NameCell({ entry, onOpen }: Pick<ContextCellProps, 'entry' | 'onOpen'>) {
   return (
     <>
       <span className="context-dot" data-context-color={entry.color} />
-      <span className="medium" title={entry.name}>
+      <button type="button" className={styles.name} title={entry.name} tabIndex={-1} onClick={onOpen}>
         {entry.label}
-      </span>
+      </button>
     </>
   )
 }

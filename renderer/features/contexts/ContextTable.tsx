@@ -6,7 +6,7 @@ import {
   type Sort,
   VirtualTable,
 } from '#renderer/components/table/index.ts'
-import { Button, EmptyState, PopupMenu, SplitPane } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, PopupMenu, SplitPane, useLatest } from '#renderer/components/ui/index.ts'
 import { getBoundAction } from '#renderer/platform/keys/keymap.ts'
 import { useSessions } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, ContextList, Row } from '#shared/ipc/index.ts'
@@ -38,10 +38,15 @@ export function ContextTable({
   const [menu, setMenu] = useState<RowMenuRequest | null>(null)
   const [optionsContextId, setOptionsContextId] = useState<string | null>(null)
   const { snapshot, entries } = useRows(list, filter, sort)
+  const openerRef = useLatest(opener)
   const renderCell = useCallback(
     (row: Row, column: DisplayColumn) => {
       const entry = entries.get(row.key)
-      return entry && <ContextCell entry={entry} row={row} column={column} />
+      return (
+        entry && (
+          <ContextCell entry={entry} row={row} column={column} onOpen={() => openerRef.current.open(entry)} />
+        )
+      )
     },
     [entries],
   )

@@ -29,6 +29,8 @@ export const contextColumns: readonly DisplayColumn[] = [
     hasIcon: true,
     keepWidth: true,
   },
+  // This column has no cell, so that the filter does not match its button.
+  { type: 'cell', name: 'Action', description: '', index: columnWidths.length, isNumber: false, maxChars: 8 },
   ...columnWidths.map(
     ([name, maxChars], index) =>
       ({ type: 'cell', name, description: '', index, isNumber: false, maxChars }) as const,

@@ -1,13 +1,7 @@
 import type { ReactNode } from 'react'
-import {
-  Button,
-  EmptyState,
-  NoMatches,
-  ScrollGroup,
-  Select,
-  StatusIcon,
-} from '#renderer/components/ui/index.ts'
-import { GapList } from '#renderer/components/view/GapList.tsx'
+import { Button, EmptyState, NoMatches, Select, StatusIcon } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toGap } from '#renderer/components/view/CaveatScope.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
@@ -29,6 +23,7 @@ export function DriftResult({ skipped, closed, ...props }: DriftResultProps): Re
   const { contexts, params, onChange } = props
   const { includeSame, category, filter } = params
   const { value, error } = useStream('drift.matrix', { contexts: [...contexts], includeSame })
+  const getLabel = useContextLabels()
   const matrix = error === null ? value : null
   const gaps = [...skipped, ...(matrix?.incomplete ?? [])]
   const incomplete = [...gaps, ...closed.map(context => ({ context, message: 'Not open.' }))]
@@ -44,8 +39,10 @@ export function DriftResult({ skipped, closed, ...props }: DriftResultProps): Re
       <div className={viewStyles.toolbar}>
         <h2 className="card-title tight-row hide-empty" aria-live="polite">
           {verdict && <StatusIcon tone={verdict.tone} />}
+          {verdict?.tone === 'warning' && gaps.length > 0 && 'Incomplete: '}
           {verdict?.headline}
         </h2>
+        <CaveatChip caveats={gaps.map(({ context, message }) => toGap(`${getLabel(context)}: ${message}`))} />
         <span className="spacer" />
         <TextFilter label="Filter objects" value={filter} onChange={text => onChange({ filter: text })} />
         <Select
@@ -58,7 +55,6 @@ export function DriftResult({ skipped, closed, ...props }: DriftResultProps): Re
           Show identical
         </Button>
       </div>
-      <Gaps gaps={gaps} />
       {items.length > 0 ? (
         <DriftGrid {...props} items={items} isLoading={matrix?.isLoading ?? true} />
       ) : matrix === null || matrix.isLoading ? (
@@ -75,18 +71,5 @@ export function DriftResult({ skipped, closed, ...props }: DriftResultProps): Re
         />
       )}
     </>
-  )
-}
-
-function Gaps({ gaps }: { readonly gaps: DriftMatrix['incomplete'] }): ReactNode {
-  const getLabel = useContextLabels()
-  const lines = [...new Set(gaps.map(({ context, message }) => `${getLabel(context)}: ${message}`))]
-  if (lines.length === 0) return null
-  const clusterCount = new Set(gaps.map(({ context }) => context)).size
-  const summary = `Incomplete: some objects in ${pluralize(clusterCount, 'cluster')} could not be read`
-  return (
-    <ScrollGroup className="notice-list" aria-label="Not compared">
-      <GapList summary={summary} lines={lines} />
-    </ScrollGroup>
   )
 }

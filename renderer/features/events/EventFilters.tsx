@@ -1,4 +1,8 @@
 import { Button, FilterField, MultiSelect } from '#renderer/components/ui/index.ts'
+import type { Caveat } from '#renderer/components/view/CaveatChip.tsx'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toGap } from '#renderer/components/view/CaveatScope.tsx'
+import { getListCaveats } from '#renderer/components/view/listCaveats.ts'
 import styles from '#renderer/components/view/SourceView.module.css'
 import type { EventFacet, EventFilter, EventGroups } from '#shared/ipc/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
@@ -15,6 +19,7 @@ export interface EventFiltersProps {
 export function EventFilters({ events, filter, onFilterChange }: EventFiltersProps) {
   const warningCount = events.types.find(({ value }) => value === 'Warning')?.groupCount ?? 0
   const isWarningsOnly = filter.types.length === 1 && filter.types[0] === 'Warning'
+  const caveats = getCaveats(events)
   const facetFields = [
     ['Type', 'types'],
     ['Reason', 'reasons'],
@@ -47,10 +52,21 @@ export function EventFilters({ events, filter, onFilterChange }: EventFiltersPro
         />
       </div>
       <p className="hint-text regular" role="status">
-        {`Showing ${events.matchCount.toLocaleString()} of ${events.total.toLocaleString()} rows (grouped from ${events.eventCount.toLocaleString()} events)`}
+        {`${caveats.length > 0 ? 'Incomplete. ' : ''}Showing ${events.groups.length.toLocaleString()} of ${events.total.toLocaleString()} rows (grouped from ${events.eventCount.toLocaleString()} events)`}
       </p>
+      <CaveatChip caveats={caveats} />
     </div>
   )
+}
+
+function getCaveats({ source, groups, matchCount, omitted }: EventGroups): readonly Caveat[] {
+  const limits = [
+    matchCount > groups.length &&
+      `Showing the newest ${groups.length.toLocaleString()} of ${matchCount.toLocaleString()} rows. Use a filter to find the others.`,
+    omitted > 0 &&
+      `${omitted.toLocaleString()} events are not shown because Gatehouse keeps only a limited number of events.`,
+  ]
+  return [...getListCaveats([source]), ...limits.filter(text => text !== false).map(toGap)]
 }
 
 function toOptions(facets: readonly EventFacet[]) {

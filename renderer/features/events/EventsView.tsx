@@ -3,15 +3,15 @@ import { useIsRecentlyVisible } from '#renderer/components/charts/useVisibleStre
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import {
   Banner,
-  Chip,
   EmptyState,
   Loading,
   SplitPane,
   useLastLoaded,
   useMinWidth,
 } from '#renderer/components/ui/index.ts'
+import { toLoadStates } from '#renderer/components/view/listCaveats.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
+import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
@@ -66,7 +66,7 @@ function EventsContent({ context, events, filter, onFilterChange }: EventsProps)
     <div className={styles.view}>
       <h1 className="visually-hidden">{`Events of ${contextName}`}</h1>
       <EventFilters events={events} filter={filter} onFilterChange={onFilterChange} />
-      <EventNotes events={events} />
+      <ConnectionBanners context={context} sources={toLoadStates([events.source])} error={null} />
       <SplitPane
         direction={isWide ? 'columns' : 'rows'}
         label="Resize details pane"
@@ -74,27 +74,6 @@ function EventsContent({ context, events, filter, onFilterChange }: EventsProps)
         first={<EventTable context={context} events={events} onActiveChange={setActiveId} />}
         second={detail}
       />
-    </div>
-  )
-}
-
-function EventNotes({ events: { source, groups, matchCount, omitted } }: Pick<EventsProps, 'events'>) {
-  const isTruncated = matchCount > groups.length
-  if (source.state === 'live' && source.error === null && !isTruncated && omitted === 0) return null
-  return (
-    <div className={styles.notes}>
-      <SourceNotes sources={[source]} />
-      {isTruncated && (
-        <p className={styles.note}>
-          {`Showing the newest ${groups.length.toLocaleString()} of ${matchCount.toLocaleString()} rows. Use a filter to find the others.`}
-        </p>
-      )}
-      {omitted > 0 && (
-        <p className={styles.note}>
-          <Chip tone="warning">incomplete</Chip>
-          {`${omitted.toLocaleString()} events are not shown because Gatehouse keeps only a limited number of events.`}
-        </p>
-      )}
     </div>
   )
 }

@@ -6,7 +6,7 @@ import type { HelmDiff, HelmRevision } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { DiffList } from './DiffList.tsx'
 import { type RevisionProps, RevisionSelect } from './RevisionSelect.tsx'
-import { formatStatus, InvalidDocumentsBanner } from './status.tsx'
+import { formatStatus, useInvalidDocumentsCaveat } from './status.tsx'
 
 interface ChangesTabProps extends RevisionProps {
   readonly revisions: readonly HelmRevision[]
@@ -74,17 +74,11 @@ function Changes({ diff, ...labels }: ChangesProps): ReactNode {
         : '',
     chip: <Chip>{formatStatus(change)}</Chip>,
   }))
+  useInvalidDocumentsCaveat(diff.invalidDocumentCount)
+  if (entries.length > 0) return <DiffList entries={entries} {...labels} />
+  if (diff.invalidDocumentCount > 0)
+    return <EmptyState tone="unknown" title="No changes in what could be read" />
   return (
-    <>
-      <InvalidDocumentsBanner count={diff.invalidDocumentCount} />
-      {entries.length === 0 ? (
-        <EmptyState
-          title="No changes"
-          detail="The values, objects and hooks of the two revisions are equal."
-        />
-      ) : (
-        <DiffList entries={entries} {...labels} />
-      )}
-    </>
+    <EmptyState title="No changes" detail="The values, objects and hooks of the two revisions are equal." />
   )
 }

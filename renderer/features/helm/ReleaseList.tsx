@@ -1,10 +1,20 @@
-import { type ReactNode, useMemo, useState } from 'react'
-import { column, filterRows, focusRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
-import { Banner, EmptyState, FilterField, NoMatches, useMinWidth } from '#renderer/components/ui/index.ts'
+import { type ReactNode, useCallback, useMemo, useState } from 'react'
+import {
+  column,
+  filterRows,
+  focusRows,
+  type LocalRow,
+  LocalTable,
+  type LocalTableProps,
+} from '#renderer/components/table/index.ts'
+import { EmptyState, FilterField, NoMatches, useMinWidth } from '#renderer/components/ui/index.ts'
+import { type Caveat, CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toGap } from '#renderer/components/view/CaveatScope.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useStream } from '#renderer/platform/live/index.ts'
+import { useSelectedNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Helm.module.css'
@@ -53,18 +63,28 @@ function toRow(release: HelmRevision): LocalRow {
 export function ReleaseList({ context }: ContextProps): ReactNode {
   const { value, error } = useStream('helm.releases', { context })
   const [filter, setFilter] = useState('')
+  const namespaces = useSelectedNamespaces(context)
   const allRows = useMemo(() => value?.revisions.map(toRow) ?? [], [value])
+  const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
+    ({ namespace, name }, { type }) =>
+      type === 'name' ? (
+        <a href={urlFor.helm(context, namespace, name)} tabIndex={-1}>
+          {name}
+        </a>
+      ) : undefined,
+    [context],
+  )
   const isWide = useMinWidth(1200)
   const rows = useMemo(
     () =>
-      filterRows(allRows, filter).map(row =>
-        isWide ? row : { ...row, cells: dropOptionalColumns(row.cells) },
-      ),
-    [allRows, filter, isWide],
+      filterRows(allRows, filter)
+        .filter(({ namespace }) => namespaces.length === 0 || namespaces.includes(namespace))
+        .map(row => (isWide ? row : { ...row, cells: dropOptionalColumns(row.cells) })),
+    [allRows, filter, isWide, namespaces],
   )
   if (value === null || (value.isLoading && allRows.length === 0))
     return <LoadingOrError noun="Helm releases" error={error} />
-  const total = pluralize(allRows.length, 'release')
+  const total = pluralize(allRows.length, value.gap === null ? 'release' : 'readable release')
   return (
     <div className="pane surface">
       <div className="toolbar">
@@ -77,17 +97,11 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
             {rows.length === allRows.length ? total : `${rows.length} of ${total}`}
           </span>
         )}
+        {value.gap !== null && allRows.length > 0 && <CaveatChip caveats={[toListCaveat(value.gap)]} />}
       </div>
       <StaleBanner value={value} error={error} />
-      {value.gap !== null && allRows.length > 0 && (
-        <Banner tone="unknown">
-          {value.gap.kind === 'denied'
-            ? 'Showing only releases whose Secrets or ConfigMaps you can list.'
-            : `This list may be incomplete. ${describeListError(value.gap)}`}
-        </Banner>
-      )}
       {rows.length === 0 ? (
-        <NoRows value={value} onClear={() => setFilter('')} />
+        <NoRows value={value} hasFilter={filter !== ''} onClear={() => setFilter('')} />
       ) : (
         <LocalTable
           label="Helm releases"
@@ -95,6 +109,7 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
           columns={isWide ? columns : narrowColumns}
           rows={rows}
           initialSort={byName}
+          renderCell={renderCell}
           onOpen={({ namespace, name }) => navigate(urlFor.helm(context, namespace, name))}
         />
       )}
@@ -102,13 +117,30 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
   )
 }
 
+function toListCaveat(gap: AppErrorBody): Caveat {
+  return toGap(
+    gap.kind === 'denied'
+      ? 'Showing only releases whose Secrets or ConfigMaps you can list.'
+      : `This list may be incomplete. ${describeListError(gap)}`,
+  )
+}
+
 interface NoRowsProps {
   readonly value: HelmRevisions
+  readonly hasFilter: boolean
   readonly onClear: () => void
 }
 
-function NoRows({ value, onClear }: NoRowsProps): ReactNode {
-  if (value.revisions.length > 0) return <NoMatches title="No matching releases" onReset={onClear} />
+function NoRows({ value, hasFilter, onClear }: NoRowsProps): ReactNode {
+  if (value.revisions.length > 0)
+    return hasFilter ? (
+      <NoMatches title="No matching releases" onReset={onClear} />
+    ) : (
+      <EmptyState
+        title="No releases in the selected namespaces"
+        detail="Select other namespaces in the top bar."
+      />
+    )
   if (value.gap !== null)
     return (
       <EmptyState

@@ -3,6 +3,7 @@ import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { Age, Banner, Button, Chip, EmptyState, Tabs } from '#renderer/components/ui/index.ts'
+import { CaveatScope, ScopeCaveatChip } from '#renderer/components/view/CaveatScope.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
@@ -46,7 +47,9 @@ export function ReleasePage(props: ReleasePageProps): ReactNode {
   return (
     <div className="pane surface">
       <StaleBanner value={value} error={error} />
-      <Release {...props} latest={latest} revisions={value.revisions} />
+      <CaveatScope>
+        <Release {...props} latest={latest} revisions={value.revisions} />
+      </CaveatScope>
     </div>
   )
 }
@@ -104,7 +107,13 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
           {`Showing revision ${revision.revision}. The latest revision is ${latest.revision}.`}
         </Banner>
       )}
-      <Tabs label="Release" items={tabs} selected={selectedTab} onSelect={selectTab}>
+      <Tabs
+        label="Release"
+        items={tabs}
+        selected={selectedTab}
+        onSelect={selectTab}
+        end={<ScopeCaveatChip />}
+      >
         {selectedTab === 'changes' && (
           <ChangesTab key={revision.revision} {...tabProps} revisions={revisions} />
         )}

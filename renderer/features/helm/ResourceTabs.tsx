@@ -7,6 +7,7 @@ import {
   EmptyState,
   type Tone,
 } from '#renderer/components/ui/index.ts'
+import { toAssumption, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
@@ -17,7 +18,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { type DiffEntry, DiffList } from './DiffList.tsx'
 import styles from './Helm.module.css'
 import type { RevisionProps } from './RevisionSelect.tsx'
-import { formatStatus, InvalidDocumentsBanner } from './status.tsx'
+import { formatStatus, useInvalidDocumentsCaveat } from './status.tsx'
 
 interface ResourcesProps extends RevisionProps {
   readonly value: HelmResources | null
@@ -53,6 +54,7 @@ function HealthChip({ health }: Pick<HelmResource, 'health'>): ReactNode {
 export function ResourcesTab(props: ResourcesProps & { readonly onShowDrift: () => void }): ReactNode {
   const { context, value, onShowDrift } = props
   const error = props.error ?? value?.error ?? null
+  useInvalidDocumentsCaveat(value?.invalidDocumentCount)
   if (value === null || value.isLoading || error !== null)
     return <LoadingOrError noun="resources" error={error} />
   if (value.resources.length + value.invalidDocumentCount === 0)
@@ -77,10 +79,7 @@ export function ResourcesTab(props: ResourcesProps & { readonly onShowDrift: () 
     },
   ]
   return (
-    <>
-      <InvalidDocumentsBanner count={value.invalidDocumentCount} />
-      <DataTable className={styles.table} aria-label="Resources" columns={columns} rows={value.resources} />
-    </>
+    <DataTable className={styles.table} aria-label="Resources" columns={columns} rows={value.resources} />
   )
 }
 
@@ -97,6 +96,8 @@ function toDiffEntry(context: ContextId, resource: HelmResource): DiffEntry {
 
 export function DriftTab({ context, revision, value, ...props }: ResourcesProps): ReactNode {
   const error = props.error ?? value?.error ?? null
+  useInvalidDocumentsCaveat(value?.invalidDocumentCount)
+  useCaveats([toAssumption('Only fields that the manifest sets are compared.')])
   if (value === null || value.isLoading || error !== null)
     return <LoadingOrError noun="drift" error={error} />
   const { resources, invalidDocumentCount } = value
@@ -114,10 +115,9 @@ export function DriftTab({ context, revision, value, ...props }: ResourcesProps)
     )
   return (
     <>
-      <InvalidDocumentsBanner count={invalidDocumentCount} />
       <div className="toolbar">
         <span className="note-text">
-          {`${resources.length - outOfSync.length} of ${total} in sync. Only fields that the manifest sets are compared.`}
+          {`${resources.length - outOfSync.length} of ${total} in sync${invalidDocumentCount > 0 ? ', incomplete' : ''}`}
         </span>
       </div>
       <DiffList

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Banner, Chip, type Tone } from '#renderer/components/ui/index.ts'
+import { toGap, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { HelmRevisions } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -39,8 +40,7 @@ export function StaleBanner({ value, error }: StaleBannerProps): ReactNode {
   )
 }
 
-export function InvalidDocumentsBanner({ count }: { readonly count: number }): ReactNode {
-  if (count === 0) return null
+export function useInvalidDocumentsCaveat(count = 0): void {
   const text = `Skipped ${pluralize(count, 'invalid manifest document')}. Reveal values and check the Manifest tab.`
-  return <Banner tone="unknown">{text}</Banner>
+  useCaveats(count === 0 ? [] : [toGap(text)])
 }

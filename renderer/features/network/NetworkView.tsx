@@ -1,8 +1,11 @@
 import { type ReactNode, useRef } from 'react'
-import { Banner, Chip, Tabs, useLastLoaded } from '#renderer/components/ui/index.ts'
+import { Chip, Tabs, useLastLoaded } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toAssumption, toGap } from '#renderer/components/view/CaveatScope.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, type NetworkParams, navigate } from '#renderer/routing/index.ts'
@@ -17,6 +20,10 @@ import { QueryBar } from './QueryBar.tsx'
 interface NetworkViewProps extends ContextProps {
   readonly params: NetworkParams
 }
+
+const enforcementCaveat = toAssumption(
+  'Policies take effect only if the cluster’s network plugin enforces them.',
+)
 
 function toQuery({ from, to, port, tab, cell, focus }: NetworkParams): NetworkQuery {
   const [source = '', target] = cell.split('/')
@@ -48,6 +55,7 @@ export function NetworkView({ context, params: routeParams }: NetworkViewProps):
   if (result === null) return <LoadingOrError noun="network policies" error={error} />
   const sources = value?.sources ?? []
   const isIncomplete = error !== null || !result.isComplete || sources.some(({ state }) => state !== 'live')
+  const gaps = [...getSourceCaveats(sources), ...result.incomplete.map(toGap)]
   const tabs = [
     { id: 'matrix', title: 'Matrix' },
     { id: 'peers', title: 'Peers' },
@@ -59,10 +67,7 @@ export function NetworkView({ context, params: routeParams }: NetworkViewProps):
   ]
   return (
     <div className={viewStyles.view} aria-busy={!isCurrent}>
-      <SourceBanners context={context} sources={sources} error={error} />
-      {result.incomplete.length > 0 && (
-        <Banner tone="unknown">Results are incomplete. {result.incomplete.slice(0, 3).join(' ')}</Banner>
-      )}
+      <ConnectionBanners context={context} sources={sources} error={error} />
       <QueryBar {...{ context, params: routeParams, result, onChange: updateParams }} />
       {query.check && (
         <section className={styles.result} aria-label="Answer" aria-live="polite">
@@ -78,6 +83,12 @@ export function NetworkView({ context, params: routeParams }: NetworkViewProps):
         items={tabs}
         selected={routeParams.tab || 'matrix'}
         onSelect={tab => updateParams({ tab: tab === 'matrix' ? '' : tab })}
+        end={
+          <>
+            {gaps.length > 0 && <span className="hint-text">Results are incomplete</span>}
+            <CaveatChip caveats={[...gaps, enforcementCaveat]} />
+          </>
+        }
       >
         {routeParams.tab === 'peers' ? (
           <PeerGraph
@@ -96,9 +107,6 @@ export function NetworkView({ context, params: routeParams }: NetworkViewProps):
           />
         )}
       </Tabs>
-      <p className="footnote-line">
-        Policies take effect only if the cluster’s network plugin enforces them.
-      </p>
     </div>
   )
 }

@@ -1,6 +1,8 @@
 import { type ReactNode, use } from 'react'
 import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
 import { Section } from '#renderer/components/ui/index.ts'
+import type { Caveat } from '#renderer/components/view/CaveatChip.tsx'
+import { toAssumption, toGap, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
@@ -13,14 +15,18 @@ const firstPage = { start: 0, count: 200 }
 const maxVisibleRows = 2
 
 /** Reported results come from a policy engine's own reports. `gaps` describes data that could not be read. */
-function getIncompleteNotes({ rows, gaps, total }: ViolationsView): readonly string[] {
+function getCaveats({ rows, gaps, total }: ViolationsView): readonly Caveat[] {
   const hasOnlyReportedResults = total > 0 && rows.every(({ source }) => source !== undefined)
   return [
     ...(hasOnlyReportedResults
-      ? ['Only reported results are listed. The Admission tab shows all matching rules.']
+      ? [
+          toAssumption(
+            'Only reported admission results are listed. The Admission tab shows all matching rules.',
+          ),
+        ]
       : []),
-    ...(total > rows.length ? [`Showing ${rows.length} of ${total} results.`] : []),
-    ...(total > 0 ? gaps : []),
+    ...(total > rows.length ? [toGap(`Showing ${rows.length} of ${total} admission results.`)] : []),
+    ...(total > 0 ? gaps.map(toGap) : []),
   ]
 }
 
@@ -39,6 +45,7 @@ export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode 
     'violations.view',
     kind ? { context, object: { group, kind, namespace, name }, query: firstPage } : null,
   ).value
+  useCaveats(view ? getCaveats(view) : [])
   const isWorkload = podTemplatePath(resource, group)?.[0] === 'spec'
   if (!isWorkload && !view?.total) return null
   const { results = [], unevaluated = [] } = Object.groupBy(view?.rows ?? [], ({ effect }) =>
@@ -64,12 +71,6 @@ export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode 
       )}
       {isWorkload && <PodAdmission context={context} objectRef={objectRef} />}
       {renderCollapsed(`${pluralize(unevaluated.length, 'rule')} not evaluated`, unevaluated)}
-      {view &&
-        getIncompleteNotes(view).map(note => (
-          <p key={note} className="help-text">
-            {note}
-          </p>
-        ))}
     </Section>
   )
 }

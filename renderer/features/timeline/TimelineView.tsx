@@ -1,12 +1,13 @@
 import { type ReactNode, useState } from 'react'
 import { objectKey } from '#renderer/components/problems/CauseNotice.tsx'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
-import { Button, Select, TimeAgo } from '#renderer/components/ui/index.ts'
+import { Button, Chip, Select, TimeAgo } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toAssumption, toGap } from '#renderer/components/view/CaveatScope.tsx'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import styles from '#renderer/components/view/SourceView.module.css'
-import { StatusNote } from '#renderer/components/view/StatusNote.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { useIsViewActive, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
@@ -58,24 +59,20 @@ export function TimelineView(props: ContextProps & Readonly<Record<'since' | 'pr
           {value?.isLoading && 'Loading changes…'}
           {value?.isLoading === false && (
             <>
+              {value.incomplete.length > 0 && 'Incomplete. '}
               Read <TimeAgo since={value.readAt} />
             </>
           )}
         </span>
         {problem && <Button onPress={() => show('', '')}>Show all changes</Button>}
+        {value && <CaveatChip caveats={[...value.incomplete.map(toGap), toAssumption(timelineLimits)]} />}
       </div>
-      <div className={styles.notes}>
-        {problem && (
-          <StatusNote
-            title={until ? 'Before the problem began' : 'Objects of the problem'}
-            detail={problem.title}
-          />
-        )}
-        {value?.changes.length ? <p className="hint-text">{timelineLimits}</p> : null}
-        {value?.incomplete.length ? (
-          <StatusNote tone="unknown" title="Incomplete" detail={value.incomplete.join(' ')} />
-        ) : null}
-      </div>
+      {problem && (
+        <p className={styles.note}>
+          <Chip>{until ? 'Before the problem began' : 'Objects of the problem'}</Chip>
+          {problem.title}
+        </p>
+      )}
       {value === null || error !== null || (value.isLoading && value.changes.length === 0) ? (
         <LoadingOrError noun="changes" error={error} />
       ) : (

@@ -3,9 +3,11 @@ import { CapacityTotals } from '#renderer/components/charts/CapacityTotals.tsx'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { filterRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, Chip, EmptyState, FilterField, Loading, Tabs } from '#renderer/components/ui/index.ts'
-import { MetricsNote } from '#renderer/components/view/MetricsNote.tsx'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { getListCaveats, toLoadStates } from '#renderer/components/view/listCaveats.ts'
+import { getMetricsCaveats, StaleMetricsBanner } from '#renderer/components/view/metricsStatus.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
+import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
@@ -46,6 +48,7 @@ interface UsagePageProps extends ContextProps {
 function UsagePage({ context, usage }: UsagePageProps) {
   const [tab, setTab] = useState<Tab>('nodes')
   const contextLabel = useContextEntry(context)?.label ?? context
+  const listCaveats = getListCaveats(usage.sources)
   const tabItems = (['nodes', 'namespaces', 'incomplete'] as const).map(id => ({
     id,
     title: tables[id].title,
@@ -54,12 +57,21 @@ function UsagePage({ context, usage }: UsagePageProps) {
   return (
     <div className={styles.view}>
       <h1 className="visually-hidden">{`Usage of ${contextLabel}`}</h1>
+      <ConnectionBanners context={context} sources={toLoadStates(usage.sources)} error={null} />
+      <StaleMetricsBanner metrics={usage.metrics} />
       <div className={styles.top}>
         <CapacityTotals usage={usage} />
-        <MetricsNote metrics={usage.metrics} />
-        <SourceNotes sources={usage.sources} />
+        {listCaveats.length > 0 && (
+          <p className="hint-text">Incomplete: the totals count only the objects that could be read.</p>
+        )}
       </div>
-      <Tabs label="Usage views" items={tabItems} selected={tab} onSelect={id => setTab(id as Tab)}>
+      <Tabs
+        label="Usage views"
+        items={tabItems}
+        selected={tab}
+        onSelect={id => setTab(id as Tab)}
+        end={<CaveatChip caveats={[...listCaveats, ...getMetricsCaveats(usage.metrics)]} />}
+      >
         <UsageTable key={tab} context={context} usage={usage} tab={tab} />
       </Tabs>
     </div>

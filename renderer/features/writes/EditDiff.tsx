@@ -1,9 +1,9 @@
-import { formatNameList } from '#shared/admission/model/format.ts'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
 import { PlanForecast } from '#renderer/components/forecast/PlanForecast.tsx'
 import { Button, Chip, Consequences, EmptyState } from '#renderer/components/ui/index.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { diffTexts } from '#shared/diff/index.ts'
 import type { Consequence, Plan } from '#shared/ipc/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
@@ -55,14 +55,24 @@ export function EditDiff(props: EditDiffProps) {
   )
 }
 
-interface DryRunResultProps extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing' | 'locate' | 'keptFields'> {
+interface DryRunResultProps
+  extends Pick<EditDiffProps, 'onUpdateStatus' | 'isReviewing' | 'locate' | 'keptFields'> {
   readonly plan: Plan
   readonly onRecreate: (() => void) | null
 }
 
-function DryRunResult({ plan, isReviewing, locate, keptFields, onRecreate, onUpdateStatus }: DryRunResultProps) {
+function DryRunResult({
+  plan,
+  isReviewing,
+  locate,
+  keptFields,
+  onRecreate,
+  onUpdateStatus,
+}: DryRunResultProps) {
   const mainStep = getMainStep(plan.steps)
-  const { dangers, others } = splitDangers(plan.consequences.filter(item => plan.canSend || isDraftNote(item)))
+  const { dangers, others } = splitDangers(
+    plan.consequences.filter(item => plan.canSend || isDraftNote(item)),
+  )
   const statusGroups = Map.groupBy(
     getListedSteps(plan.steps).map(step => getStepStatus(step)),
     ({ text }) => text,

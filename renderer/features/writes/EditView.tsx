@@ -2,14 +2,7 @@ import { type KeyboardEvent, type RefObject, useCallback, useEffect, useMemo, us
 import { flushSync } from 'react-dom'
 import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
 import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
-import { useReviewFlow } from './useReviewFlow.ts'
-import {
-  announce,
-  Button,
-  EmptyState,
-  SplitPane,
-  useLatest,
-} from '#renderer/components/ui/index.ts'
+import { announce, Button, EmptyState, SplitPane, useLatest } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ManifestEditor, type ManifestEditorHandle } from '#renderer/components/yaml/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
@@ -18,18 +11,19 @@ import { useCall, useDiscovery, useIsViewActive, useSession } from '#renderer/pl
 import { getHistoryAvailability, goBack, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { type ContextId, getMinorOrNewest, parseApiVersion } from '#shared/kube/index.ts'
-import { keepsLiveValue } from './ownershipConflicts.ts'
 import { EditDiff } from './EditDiff.tsx'
 import { EditFooter } from './EditFooter.tsx'
 import { EditHeader } from './EditHeader.tsx'
 import { EditNotices } from './EditNotices.tsx'
 import { getValidationMode } from './methods.ts'
 import { findOriginPosition } from './originPosition.ts'
+import { keepsLiveValue } from './ownershipConflicts.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { RecreateDialog } from './RecreateDialog.tsx'
 import { useDraft } from './useDraft.ts'
 import { useLiveMerge } from './useLiveMerge.ts'
 import { type EditorProps, usePlanner } from './usePlanner.ts'
+import { useReviewFlow } from './useReviewFlow.ts'
 import styles from './Writes.module.css'
 
 export interface EditViewProps extends ContextProps {

@@ -52,8 +52,7 @@ export function OwnershipChoice({ conflicts, showObjectNames, onDecide }: Owners
               <span className="growing-cell">{describeDecision(conflict, subject)}</span>
               {onDecide && conflicts.length > 1 && (
                 <Select
-                  label={subject}
-                  isLabelHidden
+                  label="This field"
                   options={decisions}
                   value={decision}
                   onChange={next => onDecide([conflict], next)}

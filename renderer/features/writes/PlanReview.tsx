@@ -1,10 +1,3 @@
-import { refKey } from '#shared/kube/index.ts'
-import { splitDangers } from './format.ts'
-import { type DecideOwnership, OwnershipChoice } from './OwnershipChoice.tsx'
-import { collectConflicts, type OwnershipConflict } from './ownershipConflicts.ts'
-import { RestartOffer } from './RestartOffer.tsx'
-import { type Restarts, useRestarts } from './useRestarts.ts'
-import { getClearedObjects, type StepSelection, useStepSelection } from './useStepSelection.ts'
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
 import { PlanForecast } from '#renderer/components/forecast/PlanForecast.tsx'
@@ -13,10 +6,17 @@ import { Banner, Consequences, Dialog, TextField, useAction } from '#renderer/co
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
+import { refKey } from '#shared/kube/index.ts'
+import { splitDangers } from './format.ts'
+import { type DecideOwnership, OwnershipChoice } from './OwnershipChoice.tsx'
+import { collectConflicts, type OwnershipConflict } from './ownershipConflicts.ts'
+import { RestartOffer } from './RestartOffer.tsx'
 import { ReviewActions } from './ReviewActions.tsx'
 import { PlanSteps } from './StepTable.tsx'
 import { getMainStep, getRunSteps } from './sendable.ts'
 import { type ForecastState, useForecast } from './useForecast.ts'
+import { type Restarts, useRestarts } from './useRestarts.ts'
+import { getClearedObjects, type StepSelection, useStepSelection } from './useStepSelection.ts'
 import styles from './Writes.module.css'
 
 /** The editor's decisions about the fields of other managers. */
@@ -54,7 +54,11 @@ export function PlanReview(props: PlanReviewProps) {
   const restarts = useRestarts(plan, selected, forecast.impact, isBusy)
   const send = ({ id, steps }: Plan, indexes: ReadonlySet<number>): Promise<void> =>
     action.run(async () => {
-      const { run } = await engine.call('writes.send', { plan: id, typed, steps: [...getRunSteps(steps, indexes)] })
+      const { run } = await engine.call('writes.send', {
+        plan: id,
+        typed,
+        steps: [...getRunSteps(steps, indexes)],
+      })
       showRun(run)
       onSent?.(run)
       onClose()
@@ -63,7 +67,8 @@ export function PlanReview(props: PlanReviewProps) {
   // The context can become read-only while the review is open.
   const isReadOnly = plan.isReadOnly || contextEntry?.isReadOnly === true
   const isSendable = plan.canSend && !isReadOnly && selected.size > 0 && ownership?.isPlanned !== false
-  const isConfirmed = ({ confirmation }: Plan): boolean => confirmation === null || typed === confirmation.text
+  const isConfirmed = ({ confirmation }: Plan): boolean =>
+    confirmation === null || typed === confirmation.text
   const canSend = isSendable && isConfirmed(plan) && !isBusy && !forecast.isWaiting
   const restartPlan = restarts.hasSelection ? restarts.plan : null
   const restart = {
@@ -106,7 +111,11 @@ export function PlanReview(props: PlanReviewProps) {
           </Banner>
         )}
         {failure && <Banner tone="bad">{failure}</Banner>}
-        <ReviewContent {...props} {...{ selection, forecast, restarts }} onSkip={isSendable && forecast.isWaiting ? skip : undefined} />
+        <ReviewContent
+          {...props}
+          {...{ selection, forecast, restarts }}
+          onSkip={isSendable && forecast.isWaiting ? skip : undefined}
+        />
       </div>
       {confirmation !== null && !isReadOnly && (
         <TextField

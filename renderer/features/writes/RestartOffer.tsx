@@ -65,14 +65,22 @@ export function RestartOffer(props: RestartOfferProps): ReactNode {
 
 /** Whether the dry run shows more than the annotation that a restart sets. */
 function hasSurprise({ warnings, changes }: PlanStep): boolean {
-  return warnings.length > 0 || changes.some(({ cause }) => cause.by === 'admission' || cause.by === 'unknown')
+  return (
+    warnings.length > 0 || changes.some(({ cause }) => cause.by === 'admission' || cause.by === 'unknown')
+  )
 }
 
 /** The verdict with the restarts, and the problems that they add. */
-function RestartForecast({ restarts, impact: before, links: { context, onNavigate } }: RestartOfferProps): ReactNode {
+function RestartForecast({
+  restarts,
+  impact: before,
+  links: { context, onNavigate },
+}: RestartOfferProps): ReactNode {
   const { impact, error } = restarts.forecast
   const { tone, text } = error === null ? getPlanVerdict(impact) : failedVerdict
-  const breaks = impact?.breaks.filter(({ id, when }) => !before?.breaks.some(old => old.id === id && old.when === when))
+  const breaks = impact?.breaks.filter(
+    ({ id, when }) => !before?.breaks.some(old => old.id === id && old.when === when),
+  )
   const notes = impact?.notes.filter(({ title }) => !before?.notes.some(old => old.title === title))
   return (
     <div className="small" onClickCapture={event => (event.target as Element).closest('a') && onNavigate?.()}>

@@ -12,7 +12,11 @@ interface ReviewActionsProps {
   readonly locate: OriginLocator | undefined
   readonly onSend: () => void
   /** Null if the change needs no restart. */
-  readonly restart: { readonly canSend: boolean; readonly hasBreaks: boolean; readonly onSend: () => void } | null
+  readonly restart: {
+    readonly canSend: boolean
+    readonly hasBreaks: boolean
+    readonly onSend: () => void
+  } | null
   readonly onSave: (() => void) | undefined
   readonly onClose: () => void
 }
@@ -47,7 +51,10 @@ export function ReviewActions(props: ReviewActionsProps): ReactNode {
   )
 }
 
-function getLabels({ action, steps }: Plan, contextLabel: string): Readonly<Record<'normal' | 'anyway', string>> {
+function getLabels(
+  { action, steps }: Plan,
+  contextLabel: string,
+): Readonly<Record<'normal' | 'anyway', string>> {
   if (action === 'drain') return { normal: `Drain in ${contextLabel}`, anyway: 'Drain anyway' }
   return steps.every(({ method }) => method === 'DELETE')
     ? { normal: `Delete from ${contextLabel}`, anyway: 'Delete anyway' }

@@ -39,7 +39,14 @@ export interface StepDetailProps {
 }
 
 /** Previews one request: changed fields and their causes, server messages, the diff and the body. */
-export function StepDetail({ step, linkOptions, requests = [step], isSidePane = false, showConflicts = true, children }: StepDetailProps) {
+export function StepDetail({
+  step,
+  linkOptions,
+  requests = [step],
+  isSidePane = false,
+  showConflicts = true,
+  children,
+}: StepDetailProps) {
   return (
     <div className="stack gap-3">
       <StepNotes step={step} linkOptions={linkOptions} showConflicts={showConflicts} />

@@ -1,4 +1,3 @@
-import type { StepSelection } from './useStepSelection.ts'
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type ReactNode, useMemo, useRef, useState } from 'react'
 import { Button, Checkbox, Chip, FilterField } from '#renderer/components/ui/index.ts'
@@ -8,6 +7,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { getStepStatus } from './format.ts'
 import { StepDetail, type StepLinkOptions } from './StepDetail.tsx'
 import { findBlockers, getListedSteps, getMainStep, getSendableSteps } from './sendable.ts'
+import type { StepSelection } from './useStepSelection.ts'
 import styles from './Writes.module.css'
 
 export interface PlanStepsProps {
@@ -24,14 +24,24 @@ export function PlanSteps({ steps, links, selection, children }: PlanStepsProps)
   const mainStep = getMainStep(steps)
   if (mainStep !== null)
     return (
-      <StepDetail step={mainStep} linkOptions={links} requests={steps} isSidePane={selection === null} showConflicts={selection === null}>
+      <StepDetail
+        step={mainStep}
+        linkOptions={links}
+        requests={steps}
+        isSidePane={selection === null}
+        showConflicts={selection === null}
+      >
         {children}
       </StepDetail>
     )
   return (
     <>
       {children}
-      {steps.length === 0 ? <p>No changes to apply.</p> : <StepTable steps={steps} links={links} selection={selection} />}
+      {steps.length === 0 ? (
+        <p>No changes to apply.</p>
+      ) : (
+        <StepTable steps={steps} links={links} selection={selection} />
+      )}
     </>
   )
 }

@@ -39,8 +39,12 @@ export const stepPhaseLabels: Readonly<
 }
 
 /** Dangers stand next to the verdict. The other consequences follow the change. */
-export function splitDangers(consequences: readonly Consequence[]): Readonly<Record<'dangers' | 'others', readonly Consequence[]>> {
-  const { dangers = [], others = [] } = Object.groupBy(consequences, ({ severity }) => severity === 'danger' ? 'dangers' : 'others')
+export function splitDangers(
+  consequences: readonly Consequence[],
+): Readonly<Record<'dangers' | 'others', readonly Consequence[]>> {
+  const { dangers = [], others = [] } = Object.groupBy(consequences, ({ severity }) =>
+    severity === 'danger' ? 'dangers' : 'others',
+  )
   return { dangers, others }
 }
 

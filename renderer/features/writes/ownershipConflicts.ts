@@ -23,7 +23,13 @@ export function collectConflicts(
   const reported = steps.flatMap(({ ref, kind, conflicts, problem }) =>
     ref === null || problem !== undefined
       ? []
-      : conflicts.map(conflict => ({ ...conflict, kind, ref, key: `${refKey(ref)} ${conflict.field}`, decision: 'force' as const })),
+      : conflicts.map(conflict => ({
+          ...conflict,
+          kind,
+          ref,
+          key: `${refKey(ref)} ${conflict.field}`,
+          decision: 'force' as const,
+        })),
   )
   const excluded = previous.filter(keepsLiveValue)
   const byKey = new Map<string, OwnershipConflict>(

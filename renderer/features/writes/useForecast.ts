@@ -18,7 +18,11 @@ export interface ForecastState {
  * The live forecast of the selected steps.
  * @param isFrozen closes the stream and keeps its last value, because a run changes the cluster that it reads
  */
-export function useForecast(plan: Plan | null, selected: ReadonlySet<number>, isFrozen = false): ForecastState {
+export function useForecast(
+  plan: Plan | null,
+  selected: ReadonlySet<number>,
+  isFrozen = false,
+): ForecastState {
   // Snapshots and read-only contexts reject every step, but the forecast needs no write access.
   const isReadOnly = useContextEntry(plan?.context ?? '')?.origin === 'snapshot' || plan?.isReadOnly
   const steps = (plan?.steps ?? [])
@@ -26,7 +30,10 @@ export function useForecast(plan: Plan | null, selected: ReadonlySet<number>, is
       step => isReadOnly || selected.has(step.index) || (step.problem !== undefined && isCrdUpdate(step)),
     )
     .map(({ index }) => index)
-  const stream = useStream('impact.ofPlan', plan === null || steps.length === 0 || isFrozen ? null : { plan: plan.id, steps })
+  const stream = useStream(
+    'impact.ofPlan',
+    plan === null || steps.length === 0 || isFrozen ? null : { plan: plan.id, steps },
+  )
   const { value: impact, error } = useLastLoaded(isFrozen ? null : stream) ?? stream
   const isApplicable = steps.length > 0 && impact?.state !== 'none'
   // A busy cluster can restart a finished forecast, which must not disable Apply again.

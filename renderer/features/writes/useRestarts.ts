@@ -41,7 +41,9 @@ export function useRestarts(
   const { value, error, isLoading } = useCall('operations.addRestarts', refs.size === 0 ? null : params)
   const restartPlan = isLoading || refs.size === 0 ? null : value
   const steps = restartPlan?.steps.slice(plan.steps.length) ?? []
-  const restarts = steps.filter(({ title, problem }) => problem === undefined && !clearedTitles.includes(title))
+  const restarts = steps.filter(
+    ({ title, problem }) => problem === undefined && !clearedTitles.includes(title),
+  )
   const hasSelection = restarts.length > 0
   const selected = new Set(hasSelection ? [...selectedChanges, ...restarts.map(({ index }) => index)] : [])
   return {

@@ -43,7 +43,8 @@ export function useReviewFlow(planner: Planner, draftId: string): ReviewFlow {
     reviewPlan: state?.plan ?? null,
     ownership: state?.isStatus ? undefined : ownership,
     review,
-    updateStatus: () => void planner.planStatus().then(plan => setState({ plan, isStatus: true }), announceError),
+    updateStatus: () =>
+      void planner.planStatus().then(plan => setState({ plan, isStatus: true }), announceError),
     closeReview: () => setState(null),
   }
 }

@@ -11,11 +11,16 @@ export interface StepSelection {
 
 /** The steps to send. If the plan is made again, which can shift its steps, cleared objects stay cleared. */
 export function useStepSelection(plan: Plan): StepSelection {
-  const [state, setState] = useState(() => ({ plan, selected: new Set(getSendableSteps(plan.steps)) as ReadonlySet<number> }))
+  const [state, setState] = useState(() => ({
+    plan,
+    selected: new Set(getSendableSteps(plan.steps)) as ReadonlySet<number>,
+  }))
   const onChange = (selected: ReadonlySet<number>): void => setState({ plan, selected })
   if (state.plan === plan) return { selected: state.selected, onChange }
   const cleared = getClearedObjects(state.plan, state.selected)
-  const selected = new Set(getSendableSteps(plan.steps).filter(index => !cleared.has(getObjectKey(plan.steps[index]))))
+  const selected = new Set(
+    getSendableSteps(plan.steps).filter(index => !cleared.has(getObjectKey(plan.steps[index]))),
+  )
   onChange(selected)
   return { selected, onChange }
 }
@@ -27,4 +32,5 @@ export function getClearedObjects({ steps }: Plan, selected: ReadonlySet<number>
   return new Set(keys.filter(key => !selectedKeys.has(key)))
 }
 
-const getObjectKey = (step: PlanStep | undefined): string => (step?.ref ? refKey(step.ref) : (step?.title ?? ''))
+const getObjectKey = (step: PlanStep | undefined): string =>
+  step?.ref ? refKey(step.ref) : (step?.title ?? '')

@@ -243,14 +243,12 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
       await page.keyboard.type('-edited', { delay: 40 })
     }
     await page.keyboard.press('Control+s')
-    const conflicts = page.getByRole('region', { name: 'Conflicts' })
-    await expect(conflicts).toBeFocused()
-    await conflicts.getByRole('button', { name: 'Take all fields' }).press('Enter')
-    await conflicts.getByRole('button', { name: 'Release ownership data.second' }).press('Enter')
-    await expect(conflicts.getByRole('listitem')).toContainText(['override', 'release'])
-    await expectAccessible(page)
-    await page.keyboard.press('Control+s')
-    const review = page.getByRole('dialog')
+    const review = page.getByRole('dialog', { name: /^Apply/ })
+    const conflicts = review.getByRole('list', { name: 'Conflicts' }).getByRole('listitem')
+    await expect(conflicts).toContainText(['Takes ownership of data.first', 'Takes ownership of data.second'])
+    await conflicts.last().getByRole('button').press('Enter')
+    await page.getByRole('option', { name: 'Release ownership' }).press('Enter')
+    await expect(conflicts).toContainText(['Takes ownership of data.first', 'Does not change data.second'])
     await expect(review.getByRole('listitem').filter({ hasText: 'you' })).toHaveText([
       /data.first.*old-edited.*you/,
     ])

@@ -1,3 +1,4 @@
+import { openCaveats } from '../caveats.ts'
 import type { Break, Impact } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { expect, test } from '../fixtures.ts'
@@ -89,13 +90,11 @@ test('Apply waits until the forecast finishes, fails or is skipped', async ({ pa
   await test.step('reports gaps as incomplete', async () => {
     await stream.send({ ...harmless, gaps: [gap], assumptions: ['Webhooks allow the request.'] })
     await expect(verdict).toHaveText('Forecast incomplete')
-    await forecast.getByRole('button', { name: /^Not predicted/ }).press('Enter')
-    await expect(forecast.getByRole('definition')).toHaveText([
-      gap,
-      'image pulls',
-      'Webhooks allow the request.',
-    ])
+    const caveats = await openCaveats(forecast)
+    await expect(caveats.getByRole('listitem')).toHaveText([gap, 'Never predicted: image pulls.', 'Webhooks allow the request.'])
     await expectAccessibleInBothThemes(page)
+    await page.keyboard.press('Escape')
+    await expect(caveats).toBeHidden()
   })
 
   await test.step('applies after a failure', async () => {

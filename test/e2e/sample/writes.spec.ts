@@ -138,7 +138,7 @@ test('opens the editor with the E key and keeps the draft across a reload', asyn
   await expect(method).toContainText('merge patch')
 })
 
-test('reports a field manager conflict and takes ownership of only the selected field', async ({
+test('offers one choice about a field of another manager inside the review', async ({
   page,
   open,
 }) => {
@@ -150,14 +150,16 @@ test('reports a field manager conflict and takes ownership of only the selected 
     'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  namespace: shop\nspec:\n  replicas: 7\n',
   )
   await page.keyboard.press('ControlOrMeta+s')
-  const conflicts = activeView(page).getByRole('region', { name: 'Conflicts' })
-  await expect(conflicts).toContainText('spec.replicas')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
+  const ownership = page.getByRole('dialog').getByRole('region', { name: 'Field ownership' })
+  await expect(ownership).toContainText('Takes ownership of spec.replicas from')
   await expectAccessible(page)
-  await conflicts.getByRole('button', { name: 'Take ownership spec.replicas' }).press('Enter')
-  await manifestEditor(page).focus()
-  await page.keyboard.press('ControlOrMeta+s')
-  await expect(page.getByRole('dialog')).toContainText('Takes ownership of spec.replicas from')
+  await ownership.getByRole('radio', { name: 'Keep live value' }).click()
+  await expect(ownership).toContainText('Does not change spec.replicas')
+  await page.keyboard.press('Escape')
+  await expect(activeView(page)).toContainText('Keeps the live value of spec.replicas')
+  await manifestEditor(page).press('ControlOrMeta+s')
+  await ownership.getByRole('radio', { name: 'Take ownership' }).click()
+  await expect(ownership).toContainText('Takes ownership of spec.replicas from')
   await sendReview(page)
   await expect(page.getByRole('list', { name: 'Results' })).toContainText('done')
 })

@@ -42,8 +42,7 @@ export async function updateDraftAfterRun(
       phase === 'done' || phase === 'unchanged' || run.storedPlan.steps[index]?.request.isFollowUp,
   )
   try {
-    if (isApplied && drafts.find(draftId).text === draftText)
-      await drafts.discard(draftId)
+    if (isApplied && drafts.find(draftId).text === draftText) await drafts.discard(draftId)
     else if (counts.unknown > 0) drafts.markOutcomeUnknown(draftId)
     else await drafts.updateMetadata(draftId, { state: 'open', pending: [], ...describeOutcome(run) })
   } catch (error) {

@@ -98,7 +98,10 @@ export function withFollowUps(execute: Executor, executeFollowUps: Executor): Ex
 }
 
 /** The step that keeps a follow-up from being sent. One of its steps must be applied, and none may have failed. */
-export function findUnapplied(dependsOn: readonly number[], getPhase: RunHandle['getPhase']): number | undefined {
+export function findUnapplied(
+  dependsOn: readonly number[],
+  getPhase: RunHandle['getPhase'],
+): number | undefined {
   const sent = dependsOn.filter(index => !['skipped', 'unchanged'].includes(getPhase(index)))
   return sent.length === 0 ? dependsOn[0] : sent.find(index => getPhase(index) !== 'done')
 }

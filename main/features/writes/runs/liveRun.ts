@@ -1,4 +1,3 @@
-import { withFollowUps } from './execute.ts'
 import { randomUUID } from 'node:crypto'
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
 import { appError, isAppError } from '#shared/errors/index.ts'
@@ -7,6 +6,7 @@ import { redactError, redactMessages } from '../plan/display.ts'
 import type { StoredPlan } from '../plan/plans.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import type { Executor, RunHandle } from '../types.ts'
+import { withFollowUps } from './execute.ts'
 import { NoResponseError, type SendResult } from './send.ts'
 
 export interface RunDependencies {

@@ -1,8 +1,8 @@
-import { findUnapplied } from './execute.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import type { PlanInput, Plans } from '../plan/plans.ts'
+import { findUnapplied } from './execute.ts'
 import { getRetryableSteps, type LiveRun } from './liveRun.ts'
 
 /**

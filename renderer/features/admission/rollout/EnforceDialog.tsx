@@ -1,3 +1,4 @@
+import { pluralize } from '#shared/text/index.ts'
 import { type ReactNode, useState } from 'react'
 import { showRollout } from '#renderer/components/panels/rollout.ts'
 import {
@@ -9,14 +10,14 @@ import {
   ScrollRegion,
   SearchSelect,
 } from '#renderer/components/ui/index.ts'
-import { GapList } from '#renderer/components/view/GapList.tsx'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import { toGap } from '#renderer/components/view/CaveatScope.tsx'
 import { Status } from '#renderer/components/view/Status.tsx'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import type { NamespaceReadiness, RolloutRequest } from '#shared/ipc/index.ts'
 import { toListEntries } from '#shared/policy/catalog/catalog.ts'
 import { coverageLabels } from '#shared/policy/catalog/coverage.ts'
 import { hasRollout, toRolloutPolicy } from '#shared/policy/rollout/types.ts'
-import { pluralize } from '#shared/text/index.ts'
 import { ChangeDialog } from './ChangeDialog.tsx'
 import styles from './Rollout.module.css'
 
@@ -62,7 +63,6 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
       {policy === undefined && <PolicySelect context={context} />}
       <RadioGroup label="Action" options={modes} value={mode} onChange={setMode} />
       {notice && <Banner tone="unknown">{notice}</Banner>}
-      <GapList summary={`Incomplete: ${pluralize(gaps.length, 'reason')}`} lines={gaps} isOpen />
       <div className="row" hidden={mode !== 'selected' || rows.length === 0}>
         <span className="hint-text grow">{`${namespaces.length} of ${rows.filter(row => row.name).length} selected`}</span>
         <Button onPress={() => setSelection(ready)}>Select ready</Button>
@@ -71,6 +71,12 @@ export function EnforceDialog({ context, policy }: EnforceDialogProps): ReactNod
       <ScrollRegion className={styles.namespaces} aria-label="Readiness" hidden={rows.length === 0}>
         <DataTable caption="Namespaces" columns={columns} rows={rows} />
       </ScrollRegion>
+      {gaps.length > 0 && (
+        <div className="row">
+          <span className="hint-text">The audit is incomplete.</span>
+          <CaveatChip caveats={gaps.map(toGap)} />
+        </div>
+      )}
     </ChangeDialog>
   )
 }

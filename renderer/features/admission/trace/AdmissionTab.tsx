@@ -1,11 +1,12 @@
 import { type ReactNode, useState } from 'react'
-import { Select } from '#renderer/components/ui/index.ts'
-import type { ObjectProps } from '#renderer/components/view/props.ts'
+import { Loading, Select } from '#renderer/components/ui/index.ts'
+import type { ContextProps, ObjectProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { type AdmissionQuery, defaultAdmissionQuery, urlFor } from '#renderer/routing/index.ts'
 import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
+import { type ContextId, type ObjectRef, toRef } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
 import { useTraceRequest } from './useTraceRequest.ts'
@@ -15,45 +16,107 @@ const operations = [
   { id: 'CREATE', label: 'create', detail: 'Without server-set fields' },
   { id: 'DELETE', label: 'delete', detail: 'Nothing is deleted' },
 ] as const
+const podOperations = [
+  { id: 'CREATE', label: 'create', detail: 'As its controller would create it now' },
+  ...operations.filter(({ id }) => id !== 'CREATE'),
+] as const
 
-/** The trace of an existing object, on the object's page. */
-export function AdmissionTab({ context, objectRef }: ObjectProps) {
-  const [operation, setOperation] = useState<AdmissionQuery['operation']>('UPDATE')
-  const query: AdmissionQuery = {
-    ...defaultAdmissionQuery,
-    ...objectRef,
-    operation,
-    object: { type: 'stored' },
-  }
+/** The trace of an existing object, on the object's page. A Pod starts with its creation, when webhooks change it. */
+export function AdmissionTab({ context, objectRef }: ObjectProps): ReactNode {
+  const isPod = objectRef.resource.group === '' && objectRef.resource.resource === 'pods'
+  const [selected, setSelected] = useState<AdmissionQuery['operation'] | null>(null)
+  const operation = selected ?? (isPod ? 'CREATE' : 'UPDATE')
+  const isPodCreation = isPod && operation === 'CREATE'
+  const owner = useTemplateOwner(context, isPodCreation ? objectRef : null)
+  const select = (
+    <Select
+      label="Operation"
+      options={isPod ? podOperations : operations}
+      value={operation}
+      onChange={setSelected}
+    />
+  )
+  if (owner === 'loading') return <Loading />
+  // The trace of a workload includes the Pod that its controller would create.
+  const target = owner === null ? { ...objectRef, operation } : { ...owner.ref, operation: 'UPDATE' as const }
+  return (
+    <StoredTrace
+      context={context}
+      query={{ ...defaultAdmissionQuery, ...target, object: { type: 'stored' } }}
+      isForPod={owner !== null}
+    >
+      {select}
+      {owner !== null && (
+        <span className="hint-text">
+          From the current template of{' '}
+          <a href={urlFor.object(context, owner.ref)}>{`${owner.kind} ${owner.ref.name}`}</a>
+        </span>
+      )}
+      {isPodCreation && owner === null && (
+        <span className="hint-text">No readable template. This Pod already has the changes of webhooks.</span>
+      )}
+    </StoredTrace>
+  )
+}
+
+interface StoredTraceProps extends ContextProps {
+  readonly query: AdmissionQuery
+  /** Shows the Pod of the workload that `query` names. */
+  readonly isForPod: boolean
+  /** The start of the toolbar. */
+  readonly children: ReactNode
+}
+
+function StoredTrace({ context, query, isForPod, children }: StoredTraceProps): ReactNode {
   const request = useTraceRequest(context, query)
+  const { resolved, trace, dryRun } = request
+  // If a write of the workload is denied, its trace has no Pod.
+  const needsPodTrace = isForPod && trace !== null && trace.pods === undefined && resolved.type === 'complete'
+  const { value } = useStream(
+    'admission.trace',
+    needsPodTrace ? { context, query: resolved.request, isPodOnly: true } : null,
+  )
+  const podTrace = trace?.pods ?? (value?.state === 'traced' ? value.trace : null)
+  // A dry run sends the workload too, so its result shows both.
+  const shown = isForPod && dryRun.result === null ? { ...request, trace: podTrace } : request
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
-        <Select label="Operation" options={operations} value={operation} onChange={setOperation} />
+        {children}
         <span className={viewStyles.gap} />
         <a href={urlFor.trace(context, query)}>Open in Trace</a>
         <DryRunButton context={context} request={request} />
       </div>
-      {objectRef.resource.resource === 'pods' && <WorkloadHint context={context} objectRef={objectRef} />}
-      <TraceResult context={context} request={request} resetKey={operation} text={null} />
+      <TraceResult
+        context={context}
+        request={shown}
+        resetKey={`${query.operation} ${query.name}`}
+        text={null}
+        isPodFirst={isForPod}
+      />
     </div>
   )
 }
 
-/** An existing Pod already has the changes that webhooks made when it was created. */
-function WorkloadHint({ context, objectRef: ref }: ObjectProps): ReactNode {
-  const pod = useStream('objects.watch', { context, ref }).value?.object
+interface TemplateOwner {
+  readonly kind: string
+  readonly ref: ObjectRef
+}
+
+/** The workload whose template a Pod was made from. Null if there is none, or it cannot be read. */
+function useTemplateOwner(context: ContextId, podRef: ObjectRef | null): TemplateOwner | 'loading' | null {
+  const pod = useStream('objects.watch', podRef && { context, ref: podRef }).value?.object
+  const discovery = useDiscovery(context)
   const owner = pod && mainOwner(pod)
-  const resource = useDiscovery(context)?.resources.find(
+  const info = discovery?.resources.find(
     ({ group, kind }) => group === owner?.kind.group && kind === owner.kind.kind,
   )
-  if (!owner || !resource || !podTemplatePath(resource.resource, resource.group)?.length) return null
-  const url = urlFor.object(context, { ...ref, resource, name: owner.name }, 'admission')
-  return (
-    <p className={viewStyles.toolbar}>
-      <a
-        href={url}
-      >{`See what webhooks add to new Pods on the Admission tab of ${resource.kind} ${owner.name}`}</a>
-    </p>
-  )
+  const hasTemplate = podRef && owner && info && podTemplatePath(info.resource, info.group)?.length
+  const ref = hasTemplate ? toRef(info, podRef.namespace, owner.name) : null
+  const { value, error } = useStream('objects.watch', ref && { context, ref })
+  if (podRef === null) return null
+  if (pod === undefined || discovery === null) return 'loading'
+  if (ref === null || info === undefined || error !== null) return null
+  if (value === null || value.status.phase === 'loading') return 'loading'
+  return value.object === null || value.status.phase === 'deleted' ? null : { kind: info.kind, ref }
 }

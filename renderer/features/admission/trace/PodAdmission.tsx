@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { Button, Chip } from '#renderer/components/ui/index.ts'
+import { toGap, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { formatOriginType } from '#shared/admission/trace/children.ts'
@@ -26,9 +27,13 @@ export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
   const namespace = useStream('objects.watch', { context, ref: namespaceRef(objectRef.namespace) }).value
   const [isExpanded, setIsExpanded] = useState(false)
   const failure = value?.state === 'invalid' ? value.error : error
-  if (failure || value?.state !== 'traced')
-    return <p className="note-text">{failure?.message ?? 'Loading policies…'}</p>
-  const { steps, gaps: loadErrors } = workloadTrace?.pods ?? value.trace
+  const podTrace = failure || value?.state !== 'traced' ? null : (workloadTrace?.pods ?? value.trace)
+  useCaveats([...(failure ? [failure] : []), ...(podTrace?.gaps ?? [])].map(({ message }) => toGap(message)))
+  if (podTrace === null)
+    return (
+      <p className="note-text">{failure ? 'The policies for its Pods are unknown.' : 'Loading policies…'}</p>
+    )
+  const { steps, gaps: loadErrors } = podTrace
   const workloadSteps = getMatchingSteps(workloadTrace?.steps ?? [])
   const workloadPolicies = [...workloadSteps.policies, ...workloadSteps.rules]
   const { policies, rules, webhooks } = getMatchingSteps(steps)
@@ -70,7 +75,7 @@ export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
           A denial comes first, so the policies behind later webhooks are not listed.
         </p>
       )}
-      {loadErrors[0] && <p className="note-text">{`Incomplete: ${loadErrors[0].message}`}</p>}
+      {loadErrors.length > 0 && <p className="note-text">Incomplete: more policies or webhooks may apply.</p>}
     </div>
   )
 }

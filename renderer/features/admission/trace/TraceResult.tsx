@@ -20,14 +20,23 @@ interface TraceResultProps extends RequestProps {
   readonly resetKey: string
   /** The manifest, or null if the object is read from the cluster. */
   readonly text: string | null
+  /** Starts on the Pod's tab if the object is a workload. */
+  readonly isPodFirst?: boolean
   /** Receives typed and pasted manifests. Absent if the object cannot be replaced. */
   readonly onTextChange?: (text: string) => void
 }
 
 /** Renders a trace's verdict and stages, with the step list next to the object. */
-export function TraceResult({ context, request, resetKey, text, onTextChange }: TraceResultProps) {
+export function TraceResult({
+  context,
+  request,
+  resetKey,
+  text,
+  isPodFirst,
+  onTextChange,
+}: TraceResultProps) {
   const { trace, discovery, resolved, state, dryRun, isKindOnly } = request
-  const model = useTraceModel(request, resetKey)
+  const model = useTraceModel(request, resetKey, isPodFirst)
   const { verdict, activeTrace, selectedIndex, selectStep, manifestMarks } = model
   const editor = useManifestEditor(request, text, onTextChange)
   const { setEditing } = editor

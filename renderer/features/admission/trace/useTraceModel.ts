@@ -25,6 +25,7 @@ interface Selection {
 export function useTraceModel(
   { trace, dryRun, isKindOnly, state, discovery }: RequestState,
   objectKey: string,
+  isPodFirst = false,
 ) {
   const [lastSelection, setSelection] = useState<Selection>({ objectKey })
   const selection = lastSelection.objectKey === objectKey ? lastSelection : { objectKey }
@@ -39,7 +40,8 @@ export function useTraceModel(
   )
   const hasPodDenial = verdict?.source !== trace && verdict?.cause?.outcome === 'denied'
   const hasPodPatches = trace?.pods?.steps.some(step => step.isDirectCall && step.change) ?? false
-  const isPodTab = trace?.pods !== undefined && (selection.isPodTab ?? (hasPodDenial || hasPodPatches))
+  const isPodTab =
+    trace?.pods !== undefined && (selection.isPodTab ?? (isPodFirst || hasPodDenial || hasPodPatches))
   const activeTrace = isPodTab ? (trace.pods ?? null) : trace
   const predicted = dryRun.result === null || isPodTab ? null : (dryRun.predicted?.trace.steps ?? null)
   const steps = useMemo(() => compareSteps(activeTrace?.steps ?? [], predicted), [activeTrace, predicted])

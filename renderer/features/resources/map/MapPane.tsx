@@ -2,6 +2,7 @@ import { type KeyboardEvent, type ReactNode, type Ref, useMemo, useState } from 
 import { GraphView, type GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
 import type { Point } from '#renderer/components/graph/model.ts'
 import { copyText, PopupMenu } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
@@ -11,8 +12,8 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { findKind, getOperationActions } from '../operationActions.ts'
 import { getItemActions, type MapActionContext, runObjectCommand } from './actions.ts'
-import { CoverageBanners } from './CoverageBanners.tsx'
 import { MapDetails } from './MapDetails.tsx'
+import { getMapCaveats, StaleMapBanners } from './mapStatus.tsx'
 import { NodeMenu } from './NodeMenu.tsx'
 import { indexItems, type MapItem, toGraph } from './toGraph.ts'
 import { type MapFilter, useResourceMap } from './useResourceMap.ts'
@@ -98,16 +99,10 @@ export function MapPane({
         toolbar={
           <>
             {toolbar}
-            {map !== null && (
-              <span className="hint-text no-wrap">
-                {map.complete ? pluralize(map.objectCount, 'object') : 'Loading…'}
-              </span>
-            )}
+            {map !== null && <MapCount map={map} hasGroupHeaders={namespace !== null} />}
           </>
         }
-        banners={
-          map !== null && <CoverageBanners map={map} error={error} hasGroupHeaders={namespace !== null} />
-        }
+        banners={map !== null && <StaleMapBanners map={map} error={error} />}
         placeholder={map?.complete ? renderEmpty(map) : <LoadingOrError noun="the map" error={error} />}
         details={
           selected !== null &&
@@ -125,6 +120,21 @@ export function MapPane({
         }
       />
       {menu !== null && <ItemMenu {...menu} actionContext={actionContext} onClose={() => setMenu(null)} />}
+    </>
+  )
+}
+
+function MapCount({
+  map,
+  hasGroupHeaders,
+}: Readonly<{ map: ResourceMap; hasGroupHeaders: boolean }>): ReactNode {
+  const caveats = getMapCaveats(map, hasGroupHeaders)
+  const count = pluralize(map.objectCount, 'object')
+  const result = caveats.some(({ type }) => type === 'gap') ? `${count}, incomplete` : count
+  return (
+    <>
+      <span className="hint-text no-wrap">{map.complete ? result : 'Loading…'}</span>
+      <CaveatChip caveats={caveats} />
     </>
   )
 }

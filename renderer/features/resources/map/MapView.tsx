@@ -2,7 +2,7 @@ import { type ReactNode, useRef, useState } from 'react'
 import type { GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
 import { Button, EmptyState, FilterField, Icon, SearchSelect, Select } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useContextEntry, useNamespaces } from '#renderer/platform/live/index.ts'
+import { useNamespaces, useSelectedNamespaces } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { MapGroup, ResourceMap } from '#shared/ipc/index.ts'
 import styles from './Map.module.css'
@@ -10,7 +10,7 @@ import { MapPane } from './MapPane.tsx'
 import type { MapFilter } from './useResourceMap.ts'
 
 interface MapViewProps extends ContextProps {
-  /** Null for the context's namespace. Empty for all namespaces. */
+  /** Null follows the top bar if it selects one namespace. Empty for all namespaces. */
   readonly namespace: string | null
   /** The ID of the only application group to show. Empty for all groups. */
   readonly group: string
@@ -24,8 +24,8 @@ const groupByOptions = [
 
 /** A graph of the objects in a namespace, or in the whole cluster, and their relationships. */
 export function MapView({ context, namespace: urlNamespace, group }: MapViewProps): ReactNode {
-  const entry = useContextEntry(context)
-  const namespace = urlNamespace ?? (entry?.origin === 'kubeconfig' ? entry.namespace : '')
+  const selected = useSelectedNamespaces(context)
+  const namespace = urlNamespace ?? (selected.length === 1 ? (selected[0] ?? '') : '')
   const paneRef = useRef<GraphViewHandle>(null)
   const [storedFilter, setStoredFilter] = useState({ ...initialFilter, group })
   // Reset the filters when the URL selects a different group.

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react'
 import { Age, Banner, useDelay } from '#renderer/components/ui/index.ts'
+import { useCaveats } from '#renderer/components/view/CaveatScope.tsx'
+import { getListCaveats } from '#renderer/components/view/listCaveats.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ObjectEvents } from '#shared/ipc/index.ts'
@@ -48,20 +50,15 @@ export function StaleEventsBanner({ events: { source } }: { readonly events: Obj
 
 /** Explains why there are no events. */
 export function NoEvents({ events: { source } }: { readonly events: ObjectEvents }) {
+  useCaveats(isNotInSnapshot(source.error) ? [] : getListCaveats([source]))
   switch (source.state) {
     case 'loading':
       return <p className="help-text">Loading events…</p>
     case 'unreadable':
       return (
-        <Banner tone="unknown">
-          {isNotInSnapshot(source.error) ? (
-            'The snapshot contains no events.'
-          ) : (
-            <>
-              <strong>Could not list events.</strong> {source.error?.message}
-            </>
-          )}
-        </Banner>
+        <p className="help-text">
+          {isNotInSnapshot(source.error) ? 'The snapshot contains no events.' : 'Could not list events.'}
+        </p>
       )
     case 'notServed':
       return <p className="help-text">This cluster does not serve events.</p>

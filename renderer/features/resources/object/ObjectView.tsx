@@ -1,6 +1,7 @@
 import { type ReactNode, Suspense, use } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { Banner, Loading, lazyNamed, Tabs, useEventListener } from '#renderer/components/ui/index.ts'
+import { CaveatScope, ScopeCaveatChip } from '#renderer/components/view/CaveatScope.tsx'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
@@ -67,16 +68,19 @@ export function ObjectView({ context, objectRef, tab: tabId, violation }: Object
         <ObjectHeader state={value} />
         <ObjectNotices state={value} />
         {violation !== undefined && object.kind === 'Namespace' && <ViolationNotice violation={violation} />}
-        <Tabs
-          label={`Tabs for ${object.kind} ${objectRef.name}`}
-          items={getObjectTabs(objectRef.resource)}
-          selected={tab}
-          onSelect={selectTab}
-        >
-          <Suspense fallback={<Loading />}>
-            <TabContent tab={tab} state={value} />
-          </Suspense>
-        </Tabs>
+        <CaveatScope>
+          <Tabs
+            label={`Tabs for ${object.kind} ${objectRef.name}`}
+            items={getObjectTabs(objectRef.resource)}
+            selected={tab}
+            onSelect={selectTab}
+            end={<ScopeCaveatChip />}
+          >
+            <Suspense fallback={<Loading />}>
+              <TabContent tab={tab} state={value} />
+            </Suspense>
+          </Tabs>
+        </CaveatScope>
       </div>
     </CurrentObjectProvider>
   )

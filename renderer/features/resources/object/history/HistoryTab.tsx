@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
-import { Banner, Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
+import { useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { useCall, useSchema } from '#renderer/platform/live/index.ts'
 import { createMergeSchema, type MergeSchema, unknownSchema } from '#shared/diff/index.ts'
 import type { ObjectState, Revision } from '#shared/ipc/index.ts'
@@ -15,13 +16,13 @@ export function HistoryTab({ state }: { readonly state: ObjectState }) {
   const { revisions, storedRevisionsError } = state
   const [selection, setSelection] = useState<RevisionSelection>({ before: null, after: null })
   const pair = resolveRevisionPair(revisions, selection)
+  useCaveats(
+    storedRevisionsError
+      ? [{ type: 'gap', text: 'Could not load rollout revisions.', detail: storedRevisionsError.message }]
+      : [],
+  )
   const list = (
     <div className="pane">
-      {storedRevisionsError !== undefined && (
-        <Banner tone="unknown">
-          <strong>Could not load rollout revisions.</strong> {storedRevisionsError.message}
-        </Banner>
-      )}
       <RevisionList
         revisions={revisions}
         before={pair?.before.id}

@@ -1,8 +1,9 @@
 import { type ReactNode, use } from 'react'
-import { Banner, Chip, Section, useDelay } from '#renderer/components/ui/index.ts'
+import { Chip, Section, useDelay } from '#renderer/components/ui/index.ts'
+import { toGap, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { LoadStatus, MapNode } from '#shared/ipc/index.ts'
-import { UnreadableKinds } from '../../map/CoverageBanners.tsx'
+import { getUnreadableCaveats } from '../../map/mapStatus.tsx'
 import { groupRelatedNodes } from '../../map/relations.ts'
 import { getNodeStatus } from '../../map/status.ts'
 import { useCurrentObject } from '../currentObject.ts'
@@ -18,8 +19,11 @@ export function RelatedList(): ReactNode {
   const map = useObjectMap()
   const { error } = use(ObjectMapContext)
   const isSlow = useDelay(200)
-  if (error !== null)
-    return <Banner tone="unknown">{`Could not load related objects: ${error.message}`}</Banner>
+  useCaveats([
+    ...(error === null ? [] : [toGap(`Could not load related objects: ${error.message}`)]),
+    ...(map === null ? [] : getUnreadableCaveats(map)),
+  ])
+  if (error !== null) return <p className="help-text">Related objects are unknown.</p>
   const group = map?.groups[0]
   const currentNode = group?.nodes.find(node => node.isFocused)
   const relations = group && currentNode ? groupRelatedNodes(group, currentNode) : []
@@ -27,7 +31,11 @@ export function RelatedList(): ReactNode {
     return isSlow ? <p className="help-text">Loading related objects…</p> : null
   if (relations.length === 0 && map.unreadable.length === 0) return null
   return (
-    <Section title="Related" actions={<a href={urlFor.object(context, ref, 'tree')}>Map</a>}>
+    <Section
+      title="Related"
+      subtitle={map.unreadable.length > 0 ? 'incomplete' : undefined}
+      actions={<a href={urlFor.object(context, ref, 'tree')}>Map</a>}
+    >
       <ul className="spaced-column small">
         {relations.map(([relation, nodes]) => (
           <li key={relation}>
@@ -45,7 +53,6 @@ export function RelatedList(): ReactNode {
           </li>
         ))}
       </ul>
-      <UnreadableKinds unreadable={map.unreadable} />
     </Section>
   )
 }

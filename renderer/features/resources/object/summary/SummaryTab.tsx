@@ -23,6 +23,7 @@ import { NodeHeartbeat } from './usage/NodeHeartbeat.tsx'
 import { NodeSections } from './usage/NodeSections.tsx'
 import { getUsageScope } from './usage/scope.ts'
 import { UsageSection } from './usage/UsageSection.tsx'
+import { WorkloadPods } from './WorkloadPods.tsx'
 
 /** The Events tab shows the rest. */
 const maxEvents = 6
@@ -30,7 +31,7 @@ const maxEvents = 6
 /** An overview of the object's key fields, problems, conditions and recent events. */
 export function SummaryTab() {
   const { context, ref, object } = useCurrentObject()
-  const { fields, tables } = summarizeObject(object)
+  const { fields, tables, leadTable } = summarizeObject(object)
   const cause = useObjectMap()?.groups[0]?.nodes.find(node => node.isFocused)?.cause ?? null
   const dataEntries = getDataEntries(object)
   const usageScope = getUsageScope(object)
@@ -43,6 +44,8 @@ export function SummaryTab() {
           {cause !== null && <CauseNotice context={context} cause={cause} />}
           <CausedProblems excludeId={cause?.id} />
           <ContainerFailureList failures={omitDuplicateMessages(getContainerFailures(object), cause)} />
+          {usageScope?.type === 'workload' && <WorkloadPods labelSelector={usageScope.labelSelector} />}
+          {leadTable && <TableSection table={leadTable} />}
           {fields.length > 0 && (
             <Section title={object.kind}>
               <div className={styles.facts}>

@@ -28,6 +28,8 @@ export interface SummaryTable {
 export interface Summary {
   readonly fields: readonly Field[]
   readonly tables: readonly SummaryTable[]
+  /** Comes before the fields. */
+  readonly leadTable?: SummaryTable
 }
 
 export const textPart = (value: string): FieldPart => ({ type: 'text', text: value })

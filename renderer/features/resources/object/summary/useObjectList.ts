@@ -1,25 +1,31 @@
 import { useTable } from '#renderer/components/table/index.ts'
-import type { Row } from '#shared/ipc/index.ts'
+import type { Column, Row } from '#shared/ipc/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
 import { useCurrentObject } from '../currentObject.ts'
 
 export interface ObjectList {
-  /** The first page of rows, sorted by name. */
+  /** The first page of rows. */
   readonly rows: readonly Row[]
+  readonly columns: readonly Column[]
+  readonly isLoading: boolean
   readonly total: number
   /** Why the list may be incomplete. Null if it is complete and current. */
   readonly gap: string | null
 }
 
 /** Lists the objects of one kind in a namespace. An empty `namespace` means all namespaces. */
-export function useObjectList(resource: Resource, namespace: string): ObjectList {
+export function useObjectList(
+  resource: Resource,
+  namespace: string,
+  { labelSelector = '', sortColumn = 'Name' } = {},
+): ObjectList {
   const { context } = useCurrentObject()
   const { snapshot } = useTable({
     sources: [{ context, resource, namespaces: namespace === '' ? [] : [namespace] }],
-    labelSelector: '',
+    labelSelector,
     fieldSelector: '',
     filter: '',
-    sort: { column: 'Name', descending: false },
+    sort: { column: sortColumn, descending: false },
   })
   const reasons = snapshot.sources.flatMap(({ status }) => {
     if (status.phase === 'live') return status.partialError?.message ?? []
@@ -28,5 +34,6 @@ export function useObjectList(resource: Resource, namespace: string): ObjectList
   })
   const incompleteReason = snapshot.error?.message ?? (snapshot.isLoaded ? (reasons[0] ?? null) : 'Loading…')
   const rows = snapshot.rows.filter(row => row !== undefined)
-  return { rows, total: snapshot.total, gap: incompleteReason }
+  const isLoading = !snapshot.isLoaded && snapshot.error === null
+  return { rows, columns: snapshot.columns, isLoading, total: snapshot.total, gap: incompleteReason }
 }

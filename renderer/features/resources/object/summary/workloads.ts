@@ -27,7 +27,8 @@ export function summarizePodDetails(pod: KubeObject): Summary {
       ...toField('Priority class', scalarPart(at(pod, 'spec', 'priorityClassName'))),
       ...toField('Restart policy', scalarPart(at(pod, 'spec', 'restartPolicy'))),
     ],
-    tables: [buildContainerTable(pod), ...buildVolumeTable(pod, namespace)],
+    leadTable: buildContainerTable(pod),
+    tables: buildVolumeTable(pod, namespace),
   }
 }
 
@@ -52,19 +53,20 @@ export function summarizeWorkload(object: KubeObject): Summary {
       ...toField('Selector', ...toLabelParts(stringMapAt(object, 'spec', 'selector', 'matchLabels'))),
       ...describeServiceAccount(object, namespace),
     ],
-    tables: [buildContainerTable(object), ...buildVolumeTable(object, namespace)],
+    leadTable: buildContainerTable(object),
+    tables: buildVolumeTable(object, namespace),
   }
 }
 
 export function summarizeJob(job: KubeObject): Summary {
-  const { fields, tables } = summarizeWorkload(job)
+  const { fields, ...tables } = summarizeWorkload(job)
   const counts = ['active', 'succeeded', 'failed'].flatMap(name => {
     const count = numberAt(job, 'status', name)
     return count === null ? [] : toField(name[0]?.toUpperCase() + name.slice(1), textPart(String(count)))
   })
   return {
     fields: [...toField('Completions', scalarPart(at(job, 'spec', 'completions'))), ...counts, ...fields],
-    tables,
+    ...tables,
   }
 }
 
@@ -81,7 +83,8 @@ export function summarizeCronJob(cronJob: KubeObject): Summary {
       ...toField('Concurrency policy', scalarPart(at(cronJob, 'spec', 'concurrencyPolicy'))),
       ...describeServiceAccount(cronJob, cronJob.metadata.namespace ?? ''),
     ],
-    tables: [buildContainerTable(cronJob)],
+    leadTable: buildContainerTable(cronJob),
+    tables: [],
   }
 }
 

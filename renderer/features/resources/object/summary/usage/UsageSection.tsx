@@ -4,7 +4,8 @@ import type { ChartThreshold } from '#renderer/components/charts/plot.ts'
 import { TimeChart } from '#renderer/components/charts/TimeChart.tsx'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { Banner, Section, Select, useDelay } from '#renderer/components/ui/index.ts'
-import { MetricsNote } from '#renderer/components/view/MetricsNote.tsx'
+import { useCaveats } from '#renderer/components/view/CaveatScope.tsx'
+import { getMetricsCaveats, StaleMetricsBanner } from '#renderer/components/view/metricsStatus.tsx'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import type { HistoryRange, ObjectUsage, ResourceUsage, UsageSeries } from '#shared/ipc/index.ts'
 import { useCurrentObject } from '../../currentObject.ts'
@@ -39,6 +40,7 @@ function UsageCharts({ usage, target }: UsageChartsProps) {
   const { context, ref } = useCurrentObject()
   const prometheus = useStream('usage.prometheus', { context }).value
   const history = useCall('usage.history', range === 'live' ? null : { context, ref, range })
+  useCaveats(getMetricsCaveats(usage.metrics))
   const isLive = range === 'live'
   const lines = isLive ? usage.series : sortByContainer(history.value?.series ?? [], usage)
   const times = isLive ? usage.times : (history.value?.times ?? [])
@@ -74,7 +76,7 @@ function UsageCharts({ usage, target }: UsageChartsProps) {
         </>
       }
     >
-      <MetricsNote metrics={usage.metrics} />
+      <StaleMetricsBanner metrics={usage.metrics} />
       {history.error !== null && !isLive && <Banner tone="warning">{history.error.message}</Banner>}
       {visibleLines.length > 0 && times.length > 1 ? (
         <div className={styles.charts}>
@@ -148,7 +150,8 @@ function EmptyChart({
         {isLoading ? 'Querying Prometheus…' : 'Prometheus has no metrics for this object in this time range.'}
       </p>
     )
-  if (metrics.state !== 'live') return null
+  if (metrics.state === 'loading') return null
+  if (metrics.state !== 'live') return <p className="help-text">Usage is unknown.</p>
   if (series.length > 0)
     return <p className="help-text">Charts appear after the second sample, in about 15 seconds.</p>
   // The count is also zero while Pods are loading or cannot be read.

@@ -1,0 +1,49 @@
+import { at, type KubeObject } from '#shared/kube/index.ts'
+import { openByName } from '../navigation.ts'
+import { expect, test } from '../team.ts'
+import { expectAccessibleInBothThemes } from '../themes.ts'
+
+test('a developer changes a setting and restarts what reads it, in three actions and the edit', async ({ page, cluster, openOverview }) => {
+  const read = async (kind: string): Promise<KubeObject> =>
+    JSON.parse(await cluster.kubectl(['get', kind, 'storefront', '-n', 'shop', '-o', 'json']))
+  const before = await read('deployment')
+  await openOverview()
+
+  await openByName(page, 'storefront', /storefront.*ConfigMap|ConfigMap.*storefront/)
+
+  await page.getByRole('button', { name: 'Edit', exact: true }).click()
+  await page.getByRole('textbox', { name: 'Manifest' }).getByText('LOG_LEVEL: info').click()
+  await page.keyboard.press('End')
+  await page.keyboard.type('rmative')
+
+  await page.getByRole('button', { name: 'Review…' }).click()
+  const review = page.getByRole('dialog')
+  await expect(review).toContainText(/Takes ownership of data\.LOG_LEVEL from \S+/)
+  await expect(review.getByRole('checkbox', { name: /Deployment storefront needs a restart/ })).toBeChecked()
+  const applyAndRestart = review.getByRole('button', { name: 'Apply and restart', exact: true })
+  await expect(applyAndRestart).toBeEnabled()
+  await expect(review).not.toContainText(/forbidden/i)
+  await expectAccessibleInBothThemes(page)
+
+  await applyAndRestart.click()
+  await expect(page.getByRole('list', { name: 'Results' }).getByRole('listitem')).toContainText([
+    /^done.*ConfigMap shop\/storefront/,
+    /^done.*restart Deployment shop\/storefront/,
+  ])
+  expect((await read('configmap')).data).toEqual({ LOG_LEVEL: 'informative' })
+  const after = await read('deployment')
+  expect(at(after, 'spec', 'template', 'metadata', 'annotations')).toEqual({ 'kubectl.kubernetes.io/restartedAt': expect.any(String) })
+  expect(at(after, 'spec', 'template', 'spec')).toEqual(at(before, 'spec', 'template', 'spec'))
+
+  await test.step('the Summary of the Deployment starts with its Pods and images', async () => {
+    await page.getByRole('list', { name: 'Results' }).getByRole('link', { name: /^restart/ }).click()
+    const summary = page.getByRole('tabpanel', { name: 'Summary' })
+    const pods = summary.getByRole('region', { name: 'Pods' })
+    await expect(pods.getByRole('row', { name: /^storefront-\S+ .*Running 1\/1 0/ })).toHaveCount(1)
+    await expect(summary.getByRole('heading', { name: /^(Pods|Containers|Deployment)$/ })).toHaveText(['Pods', 'Containers', 'Deployment'])
+    await expect(summary.getByText('registry.example.com/storefront:1.0', { exact: true })).toBeInViewport()
+    await expect(summary).not.toContainText(/forbidden/i)
+    await expectAccessibleInBothThemes(page)
+  })
+  await cluster.kubectl(['patch', 'configmap', 'storefront', '-n', 'shop', '-p', '{"data":{"LOG_LEVEL":"info"}}'])
+})
