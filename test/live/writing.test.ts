@@ -7,5 +7,6 @@ describeOnOneCluster({
   writesKills: () => import('./writesKills.suite.ts'),
   writesLarge: () => import('./writesLarge.suite.ts'),
   writes: () => import('./writes.suite.ts'),
+  writesRestarts: () => import('./writesRestarts.suite.ts'),
   writesEdits: () => import('./writesEdits.suite.ts'),
 })

@@ -1,12 +1,6 @@
 import { useMemo, useState } from 'react'
 import { column, type LocalRow } from '#renderer/components/table/index.ts'
-import {
-  Button,
-  EmptyState,
-  FilterField,
-  Loading,
-  MultiSelect,
-} from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, FilterField, Loading, MultiSelect } from '#renderer/components/ui/index.ts'
 import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { toGap } from '#renderer/components/view/CaveatScope.tsx'
 import { useContextEntry, useDiscovery, useNamespaces, useStream } from '#renderer/platform/live/index.ts'

@@ -19,7 +19,13 @@ export function ContextCell({ entry, row, column, onOpen }: ContextCellProps) {
     case 'Action':
       // Enter opens the row, so the button is not a tab stop.
       return (
-        <button type="button" className={styles.open} aria-label={`Open ${entry.label}`} tabIndex={-1} onClick={onOpen}>
+        <button
+          type="button"
+          className={styles.open}
+          aria-label={`Open ${entry.label}`}
+          tabIndex={-1}
+          onClick={onOpen}
+        >
           Open
         </button>
       )

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { openCaveats } from '../caveats.ts'
 import { sidebar } from '../navigation.ts'
 import { expect, expectAccessible, test } from '../realistic.ts'
 import { sendButton } from '../review.ts'
@@ -39,9 +40,9 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
   await page.keyboard.press('ControlOrMeta+s')
   const forecast = page.getByRole('dialog').getByRole('region', { name: 'Forecast' })
   await expect(page.getByRole('button', { name: 'Apply anyway' })).toBeEnabled()
-  await forecast.getByRole('button', { name: /^Not predicted/ }).click()
+  await expect(await openCaveats(forecast)).toContainText(`Checked ${deploymentCount} existing objects`)
+  await page.keyboard.press('Escape')
   await forecast.getByText('Details and other effects').click()
-  await expect(forecast).toContainText(`Checked ${deploymentCount} existing objects`)
   await expect(
     forecast.getByRole('list', { name: 'Other effects' }).getByRole('paragraph').first(),
   ).toHaveText(`Would deny ${deploymentCount} existing Deployments`)

@@ -3,6 +3,7 @@ import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../c
 import { startGateway } from '../../support/gateways.ts'
 import { findTool } from '../../support/tools.ts'
 import { gadget, gadgetCrd, gadgetGroup, toManifest } from '../../support/upgradeObjects.ts'
+import { openCaveats } from '../caveats.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openPods, openSection, runCommand, sidebar } from '../navigation.ts'
 
@@ -274,7 +275,9 @@ test('Summary shows a failing condition without scrolling at 1024×700', async (
   await testClusterRow(page).dblclick()
   await goTo(page, 'o/apps/v1/deployments/default/broken/summary')
   const view = page.locator('[data-view-active]')
-  await expect(view).toContainText(/"missing" not found.*Metrics unavailable/)
+  await expect(view).toContainText(/"missing" not found.*Usage is unknown/)
+  await expect(await openCaveats(view)).toContainText('Metrics unavailable')
+  await page.keyboard.press('Escape')
   await expect(view.getByText('"missing" not found').first()).toBeInViewport()
   await expect(view).not.toContainText('Prometheus')
   await expect(view.getByRole('cell', { name: 'Normal', exact: true }).first()).toBeVisible()

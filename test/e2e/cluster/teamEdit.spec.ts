@@ -3,9 +3,13 @@ import { openByName } from '../navigation.ts'
 import { expect, test } from '../team.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
-test('a developer changes a setting and restarts what reads it, in three actions and the edit', async ({ page, cluster, openOverview }) => {
+test('a developer changes a setting and restarts what reads it, in three actions and the edit', async ({
+  page,
+  cluster,
+  openOverview,
+}) => {
   const read = async (kind: string): Promise<KubeObject> =>
-    JSON.parse(await cluster.kubectl(['get', kind, 'storefront', '-n', 'shop', '-o', 'json']))
+    JSON.parse((await cluster.kubectl(['get', kind, 'storefront', '-n', 'shop', '-o', 'json'])).stdout)
   const before = await read('deployment')
   await openOverview()
 
@@ -32,18 +36,35 @@ test('a developer changes a setting and restarts what reads it, in three actions
   ])
   expect((await read('configmap')).data).toEqual({ LOG_LEVEL: 'informative' })
   const after = await read('deployment')
-  expect(at(after, 'spec', 'template', 'metadata', 'annotations')).toEqual({ 'kubectl.kubernetes.io/restartedAt': expect.any(String) })
+  expect(at(after, 'spec', 'template', 'metadata', 'annotations')).toEqual({
+    'kubectl.kubernetes.io/restartedAt': expect.any(String),
+  })
   expect(at(after, 'spec', 'template', 'spec')).toEqual(at(before, 'spec', 'template', 'spec'))
 
   await test.step('the Summary of the Deployment starts with its Pods and images', async () => {
-    await page.getByRole('list', { name: 'Results' }).getByRole('link', { name: /^restart/ }).click()
+    await page
+      .getByRole('list', { name: 'Results' })
+      .getByRole('link', { name: /^restart/ })
+      .click()
     const summary = page.getByRole('tabpanel', { name: 'Summary' })
     const pods = summary.getByRole('region', { name: 'Pods' })
     await expect(pods.getByRole('row', { name: /^storefront-\S+ .*Running 1\/1 0/ })).toHaveCount(1)
-    await expect(summary.getByRole('heading', { name: /^(Pods|Containers|Deployment)$/ })).toHaveText(['Pods', 'Containers', 'Deployment'])
+    await expect(summary.getByRole('heading', { name: /^(Pods|Containers|Deployment)$/ })).toHaveText([
+      'Pods',
+      'Containers',
+      'Deployment',
+    ])
     await expect(summary.getByText('registry.example.com/storefront:1.0', { exact: true })).toBeInViewport()
     await expect(summary).not.toContainText(/forbidden/i)
     await expectAccessibleInBothThemes(page)
   })
-  await cluster.kubectl(['patch', 'configmap', 'storefront', '-n', 'shop', '-p', '{"data":{"LOG_LEVEL":"info"}}'])
+  await cluster.kubectl([
+    'patch',
+    'configmap',
+    'storefront',
+    '-n',
+    'shop',
+    '-p',
+    '{"data":{"LOG_LEVEL":"info"}}',
+  ])
 })

@@ -7,6 +7,7 @@ import { settingsFolder } from '#main/platform/settings/folder.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { readSavedSettings } from '../app.ts'
+import { openCaveats } from '../caveats.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { findLayoutProblems } from '../layoutProblems.ts'
 import { openInSidebar, runCommand, sectionTabs } from '../navigation.ts'
@@ -282,7 +283,9 @@ test('shows how production differs from staging, and exports that', async ({ pag
     await page.getByRole('option', { name: 'partial' }).click()
     await page.keyboard.press('Escape')
     await expect(roleCells).toHaveText([/^missing/i, /^Unknown/])
-    await expect(page.getByRole('group', { name: 'Not compared' })).toContainText('Incomplete')
+    await expect(page.getByRole('heading', { name: /^Incomplete: / })).toBeVisible()
+    await expect(await openCaveats(page.getByRole('main'))).toContainText('partial: ')
+    await page.keyboard.press('Escape')
     await roleCells.first().click()
     await expect(comparison).toContainText('kind: ClusterRole')
     await expect(comparison).not.toContainText('null')

@@ -1,6 +1,6 @@
-import { openCaveats } from '../caveats.ts'
 import type { Break, Impact } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
+import { openCaveats } from '../caveats.ts'
 import { expect, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
 import { dialogForecast, reviewManifest, sendButton, sendReview } from '../review.ts'
@@ -91,7 +91,11 @@ test('Apply waits until the forecast finishes, fails or is skipped', async ({ pa
     await stream.send({ ...harmless, gaps: [gap], assumptions: ['Webhooks allow the request.'] })
     await expect(verdict).toHaveText('Forecast incomplete')
     const caveats = await openCaveats(forecast)
-    await expect(caveats.getByRole('listitem')).toHaveText([gap, 'Never predicted: image pulls.', 'Webhooks allow the request.'])
+    await expect(caveats.getByRole('listitem')).toHaveText([
+      gap,
+      'Never predicted: image pulls.',
+      'Webhooks allow the request.',
+    ])
     await expectAccessibleInBothThemes(page)
     await page.keyboard.press('Escape')
     await expect(caveats).toBeHidden()

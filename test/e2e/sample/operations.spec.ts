@@ -161,6 +161,7 @@ test('runs node operations by keyboard', async ({ page, open }) => {
     await page.getByRole('textbox', { name: 'Timeout (seconds)' }).fill('20')
     await page.keyboard.press('Enter')
     await expect(dialog(page, 'Drain Node mill-b1')).toContainText('will not be evicted')
+    await expect(page.getByRole('button', { name: /^Drain (in|anyway)/ })).toBeVisible()
     await submitReview(page)
     await expect(results(page)).toContainText(/evict Pod/)
     await expect(results(page).getByRole('listitem').filter({ hasText: 'done' }).nth(1)).toBeVisible()

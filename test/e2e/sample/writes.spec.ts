@@ -138,10 +138,7 @@ test('opens the editor with the E key and keeps the draft across a reload', asyn
   await expect(method).toContainText('merge patch')
 })
 
-test('offers one choice about a field of another manager inside the review', async ({
-  page,
-  open,
-}) => {
+test('offers one choice about a field of another manager inside the review', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
   await runCommand(page, 'apply yaml')

@@ -1,4 +1,3 @@
-import { pluralize } from '#shared/text/index.ts'
 import { type ReactNode, useState } from 'react'
 import { showRollout } from '#renderer/components/panels/rollout.ts'
 import {
@@ -18,6 +17,7 @@ import type { NamespaceReadiness, RolloutRequest } from '#shared/ipc/index.ts'
 import { toListEntries } from '#shared/policy/catalog/catalog.ts'
 import { coverageLabels } from '#shared/policy/catalog/coverage.ts'
 import { hasRollout, toRolloutPolicy } from '#shared/policy/rollout/types.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { ChangeDialog } from './ChangeDialog.tsx'
 import styles from './Rollout.module.css'
 

@@ -13,7 +13,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { findKind, getOperationActions } from '../operationActions.ts'
 import { getItemActions, type MapActionContext, runObjectCommand } from './actions.ts'
 import { MapDetails } from './MapDetails.tsx'
-import { getMapCaveats, StaleMapBanners } from './mapStatus.tsx'
+import { getMapCaveats, MapBanners } from './mapStatus.tsx'
 import { NodeMenu } from './NodeMenu.tsx'
 import { indexItems, type MapItem, toGraph } from './toGraph.ts'
 import { type MapFilter, useResourceMap } from './useResourceMap.ts'
@@ -102,7 +102,7 @@ export function MapPane({
             {map !== null && <MapCount map={map} hasGroupHeaders={namespace !== null} />}
           </>
         }
-        banners={map !== null && <StaleMapBanners map={map} error={error} />}
+        banners={map !== null && <MapBanners map={map} error={error} />}
         placeholder={map?.complete ? renderEmpty(map) : <LoadingOrError noun="the map" error={error} />}
         details={
           selected !== null &&

@@ -1,17 +1,18 @@
 import type { ReactNode } from 'react'
 import { Age, Banner } from '#renderer/components/ui/index.ts'
 import type { Caveat } from '#renderer/components/view/CaveatChip.tsx'
-import { toAssumption, toGap } from '#renderer/components/view/CaveatScope.tsx'
+import { toGap } from '#renderer/components/view/CaveatScope.tsx'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ResourceMap } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
-interface StaleMapBannersProps {
+interface MapBannersProps {
   readonly map: ResourceMap
   readonly error: AppErrorBody | null
 }
 
-export function StaleMapBanners({ map, error }: StaleMapBannersProps): ReactNode {
+/** A lost connection, and faults in the data such as an ownership cycle. */
+export function MapBanners({ map, error }: MapBannersProps): ReactNode {
   return (
     <>
       {error !== null && (
@@ -24,6 +25,13 @@ export function StaleMapBanners({ map, error }: StaleMapBannersProps): ReactNode
           </span>
         </Banner>
       )}
+      <div className="notice-list">
+        {map.notices.map(notice => (
+          <Banner key={notice} tone="warning">
+            {notice}
+          </Banner>
+        ))}
+      </div>
     </>
   )
 }
@@ -36,11 +44,7 @@ export function getMapCaveats(map: ResourceMap, hasGroupHeaders: boolean): reado
       `${pluralize(map.omittedGroups, 'more group')} not shown. Select a namespace or use Find in map.`,
     omitted > 0 && `${pluralize(omitted, 'more object')} not shown.`,
   ]
-  return [
-    ...getUnreadableCaveats(map),
-    ...limits.filter(text => text !== false).map(toGap),
-    ...map.notices.map(toAssumption),
-  ]
+  return [...getUnreadableCaveats(map), ...limits.filter(text => text !== false).map(toGap)]
 }
 
 export function getUnreadableCaveats({ unreadable }: Pick<ResourceMap, 'unreadable'>): readonly Caveat[] {

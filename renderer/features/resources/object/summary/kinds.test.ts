@@ -24,11 +24,11 @@ function formatPart(part: FieldPart): string {
 
 /** One line for each field and each table row. */
 function summaryLines(groupKind: string, fields: object): readonly string[] {
-  const { fields: fieldLines, tables } = summarizeObject(createObject(groupKind, fields))
+  const { fields: fieldLines, tables, leadTable } = summarizeObject(createObject(groupKind, fields))
   const formatCell = (parts: readonly FieldPart[]): string => parts.map(formatPart).join(' ')
   return [
     ...fieldLines.map(({ label, parts }) => `${label}: ${formatCell(parts)}`),
-    ...tables.flatMap(({ title, rows }) =>
+    ...[...(leadTable ? [leadTable] : []), ...tables].flatMap(({ title, rows }) =>
       rows.map(row => `${title}: ${row.map(formatCell).filter(Boolean).join(' | ')}`),
     ),
   ]
