@@ -5,7 +5,7 @@ import { goTo, runCommand } from './navigation.ts'
 export const sendButton = (page: Page): Locator =>
   page
     .getByRole('dialog')
-    .getByRole('button', { name: /^(Apply to|Delete from|Drain in|(Apply|Delete|Drain) anyway)/ })
+    .getByRole('button', { name: /^(Apply (to|without)|Delete from|Drain in|(Apply|Delete|Drain) anyway)/ })
 
 export const dialogForecast = (page: Page): Locator =>
   page.getByRole('dialog').getByRole('region', { name: 'Forecast' })

@@ -17,6 +17,8 @@ const isSecretName = (name: string): boolean =>
 export function collectVisibleStrings(objects: readonly unknown[]): ReadonlySet<string> {
   const strings = new Set<string>()
   const collect = (value: unknown, key: string): void => {
+    // A value that equals one of these does so by chance, as the tag `v1` does.
+    if (key === 'apiVersion' || key === 'kind') return
     if (typeof value === 'string')
       for (const text of key === 'image' ? splitImage(value) : [value]) strings.add(text)
     else if (Array.isArray(value)) for (const item of value) collect(item, key)

@@ -2,6 +2,7 @@ import { useCallback, useMemo, useState } from 'react'
 import {
   type DisplayColumn,
   focusRows,
+  ignoreSecondClick,
   type RowMenuRequest,
   type Sort,
   VirtualTable,
@@ -42,11 +43,12 @@ export function ContextTable({
   const renderCell = useCallback(
     (row: Row, column: DisplayColumn) => {
       const entry = entries.get(row.key)
-      return (
-        entry && (
-          <ContextCell entry={entry} row={row} column={column} onOpen={() => openerRef.current.open(entry)} />
-        )
-      )
+      if (entry === undefined) return undefined
+      const onOpen = (): void => {
+        ignoreSecondClick()
+        openerRef.current.open(entry)
+      }
+      return <ContextCell entry={entry} row={row} column={column} onOpen={onOpen} />
     },
     [entries],
   )

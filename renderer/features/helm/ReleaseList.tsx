@@ -3,6 +3,7 @@ import {
   column,
   filterRows,
   focusRows,
+  ignoreSecondClick,
   type LocalRow,
   LocalTable,
   type LocalTableProps,
@@ -68,7 +69,7 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     ({ namespace, name }, { type }) =>
       type === 'name' ? (
-        <a href={urlFor.helm(context, namespace, name)} tabIndex={-1}>
+        <a href={urlFor.helm(context, namespace, name)} tabIndex={-1} onClick={ignoreSecondClick}>
           {name}
         </a>
       ) : undefined,

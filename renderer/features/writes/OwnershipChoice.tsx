@@ -71,7 +71,8 @@ export function OwnershipChoice({ conflicts, showObjectNames, onDecide }: Owners
 
 function describeDecision({ decision, managers, liveValue }: OwnershipConflict, subject: string): string {
   const owners = managers.join(', ')
-  if (decision === 'force') return `Takes ownership of ${subject} from ${owners}.`
+  if (decision === 'force')
+    return `Takes ownership of ${subject} from ${managers.length === 1 ? 'field manager' : 'field managers'} ${owners}.`
   const value = formatConflictValue(liveValue)
   return decision === 'keep'
     ? `Does not change ${subject}, which ${owners} manages. Live value: ${value}.`

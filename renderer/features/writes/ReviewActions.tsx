@@ -27,6 +27,7 @@ export function ReviewActions(props: ReviewActionsProps): ReactNode {
   const contextEntry = useContextEntry(plan.context)
   const contextLabel = contextEntry?.label ?? plan.context
   const labels = getLabels(plan, contextLabel)
+  const normalLabel = restart === null ? labels.normal : 'Apply without restart'
   const hasBreaks = breaks.length > 0
   const origin = breaks.find(problem => problem.origin !== null)?.origin
   const line = origin && locate?.(origin)
@@ -44,7 +45,7 @@ export function ReviewActions(props: ReviewActionsProps): ReactNode {
         </Button>
       )}
       <Button variant={hasBreaks ? 'plain' : 'primary'} keys="Mod ↵" isDisabled={!canSend} onPress={onSend}>
-        <span title={contextEntry?.name}>{hasBreaks ? labels.anyway : labels.normal}</span>
+        <span title={contextEntry?.name}>{hasBreaks ? labels.anyway : normalLabel}</span>
       </Button>
       {line && <Button variant="primary" onPress={line.reveal}>{`Back to line ${line.line}`}</Button>}
     </>

@@ -22,7 +22,7 @@ test('a developer changes a setting and restarts what reads it, in three actions
 
   await page.getByRole('button', { name: 'Review…' }).click()
   const review = page.getByRole('dialog')
-  await expect(review).toContainText(/Takes ownership of data\.LOG_LEVEL from \S+/)
+  await expect(review).toContainText(/Takes ownership of data\.LOG_LEVEL from field manager test\./)
   await expect(review.getByRole('checkbox', { name: /Deployment storefront needs a restart/ })).toBeChecked()
   const applyAndRestart = review.getByRole('button', { name: 'Apply and restart', exact: true })
   await expect(applyAndRestart).toBeEnabled()

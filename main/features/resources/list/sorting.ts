@@ -60,8 +60,11 @@ function createPrimaryComparator({ column, descending }: Sort): RowComparator {
 }
 
 const healthRanks = { degraded: 0, unknown: 1, progressing: 2, suspended: 3, healthy: 4 } as const
-const healthRankOf = ({ health }: StoredRow): number | null =>
-  health?.state ? healthRanks[health.state] : null
+
+function healthRankOf(row: StoredRow): number | null {
+  const state = row.store.healthOf(row)?.state
+  return state ? healthRanks[state] : null
+}
 
 function createColumnComparator(columnName: string, sign: number): RowComparator {
   const indexCache = new Map<RowStore, { readonly columns: unknown; readonly index: number }>()

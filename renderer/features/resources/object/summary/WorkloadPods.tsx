@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CellContent } from '#renderer/components/table/index.ts'
 import { Age, Chip, DataTable, ScrollGroup, Section } from '#renderer/components/ui/index.ts'
-import { useCaveats } from '#renderer/components/view/CaveatScope.tsx'
+import { toAssumption, toGap, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { Cell, Row } from '#shared/ipc/index.ts'
 import { healthTone } from '#shared/kinds/index.ts'
@@ -23,7 +23,12 @@ export function WorkloadPods({ labelSelector }: { readonly labelSelector: string
     sortColumn: 'Health',
   })
   const isIncomplete = gap !== null && !isLoading
-  useCaveats(isIncomplete ? [{ type: 'gap', text: 'Could not list the current Pods.', detail: gap }] : [])
+  useCaveats([
+    ...(isIncomplete ? [{ ...toGap('Could not list the current Pods.'), detail: gap }] : []),
+    toAssumption(
+      `The Pods are those that match the selector ${labelSelector}, even if another workload owns them.`,
+    ),
+  ])
   const getCell = (row: Row, name: string): Cell | undefined =>
     row.cells[columns.findIndex(column => column.name === name)]
   const renderName = ({ name }: Row): ReactNode => (
