@@ -22,7 +22,7 @@ export function ContextCell({ entry, row, column, onOpen }: ContextCellProps) {
         <button
           type="button"
           className={styles.open}
-          aria-label={`Open ${entry.label}`}
+          aria-label="Open context"
           tabIndex={-1}
           onClick={onOpen}
         >
@@ -44,9 +44,10 @@ function NameCell({ entry, onOpen }: Pick<ContextCellProps, 'entry' | 'onOpen'>)
   return (
     <>
       <span className="context-dot" data-context-color={entry.color} />
-      <button type="button" className={styles.name} title={entry.name} tabIndex={-1} onClick={onOpen}>
+      {/* biome-ignore lint/a11y: a shortcut for the mouse; Enter and the Open button do the same */}
+      <span className={styles.name} title={entry.name} onClick={onOpen}>
         {entry.label}
-      </button>
+      </span>
     </>
   )
 }

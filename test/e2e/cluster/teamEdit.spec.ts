@@ -3,6 +3,14 @@ import { openByName } from '../navigation.ts'
 import { expect, test } from '../team.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
+const crashingPod = `
+apiVersion: v1
+kind: Pod
+metadata: {name: storefront-zz, namespace: shop, labels: {app: storefront}}
+spec:
+  terminationGracePeriodSeconds: 0
+  containers: [{name: app, image: "registry.example.com/storefront:1.0", command: [sh, -c, "exit 1"]}]`
+
 test('a developer changes a setting and restarts what reads it, in three actions and the edit', async ({
   page,
   cluster,
@@ -58,6 +66,17 @@ test('a developer changes a setting and restarts what reads it, in three actions
     await expect(summary).not.toContainText(/forbidden/i)
     await expectAccessibleInBothThemes(page)
   })
+
+  await test.step('a crashing Pod comes first among many', async () => {
+    await cluster.kubectl(['scale', 'deployment/storefront', '-n', 'shop', '--replicas=9'])
+    await cluster.apply(crashingPod)
+    const pods = page.getByRole('region', { name: 'Pods', exact: true })
+    await expect(pods).toContainText('8 of 10')
+    await expect(pods.getByRole('row').nth(1)).toContainText(/^storefront-zz.*(CrashLoopBackOff|Error)/)
+    await expect(pods.getByRole('row')).toHaveCount(9)
+  })
+  await cluster.kubectl(['delete', 'pod', 'storefront-zz', '-n', 'shop'])
+  await cluster.kubectl(['scale', 'deployment/storefront', '-n', 'shop', '--replicas=1'])
   await cluster.kubectl([
     'patch',
     'configmap',

@@ -65,12 +65,16 @@ test('handles unreachable contexts', async ({ page, open }) => {
 
   await test.step('explains a failed connection, while another context still opens', async () => {
     await filter.fill('offline')
-    await grid.getByRole('row', { name: /^offline/ }).dblclick()
+    await grid.getByText('offline', { exact: true }).first().click()
     await expect(page.getByRole('main')).toContainText('Cannot connect to offline')
     await expect(page.getByRole('button', { name: 'Retry' }).first()).toBeVisible()
     await expectAccessible(page)
     await page.getByRole('button', { name: 'All contexts' }).first().click()
-    await page.getByRole('button', { name: 'Sample cluster' }).first().click()
+    await filter.fill('sample')
+    await grid
+      .getByRole('row', { name: /^Sample cluster/ })
+      .getByRole('button', { name: 'Open' })
+      .click()
     await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
     closingServer.close()
@@ -136,7 +140,7 @@ test('filters and navigates 500 contexts from 20 files by keyboard', async ({ pa
   // `m` opens the context menu.
   await page.keyboard.press('m')
   await page.getByRole('menuitem', { name: 'Make read-only' }).press('Enter')
-  await expect(grid.getByRole('row', { name: /^c-19-24 read-only/ })).toBeVisible()
+  await expect(grid.getByRole('row', { name: /^c-19-24 .*read-only/ })).toBeVisible()
   const details = page.getByRole('complementary', { name: 'Context details' })
   await expect(details).toContainText(join(folder, 'team-19'))
   await details.getByRole('radio', { name: 'Color 10' }).press('Space')
