@@ -24,6 +24,7 @@ import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats
 import { asIndirect, indexObjects, indexSnapshot, type Locate, locateInput } from './ci/positions.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, appendCommaSeparated, failOnOption, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import {
   hasInput,
   type InputObject,
@@ -83,7 +84,7 @@ async function audit(options: AuditOptions): Promise<void> {
   const { view, engines, text } = await withSource(options, source => runAudit(source, options, draft))
   if (view.comparison) return printComparison(view.comparison, view.assumptions, options.output)
   console.log(text.trimEnd())
-  for (const { message } of view.gaps) console.error(`incomplete: ${oneLine(message)}`)
+  printIncomplete(view.gaps.map(({ message }) => message))
   const engineGaps = getEngineGaps(engines?.report)
   for (const gap of engineGaps) console.error(`incomplete (engines): ${oneLine(gap)}`)
   const omissions = options.output === 'text' ? [] : describeOmittedFindings(view.totals)

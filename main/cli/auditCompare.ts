@@ -5,6 +5,7 @@ import {
   type PolicyComparison,
 } from '#shared/policy/audit/comparisonVerdict.ts'
 import { ExitError } from './exit.ts'
+import { printIncomplete } from './incomplete.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
 /** @throws ExitError with code 1 if the policies differ, or 3 if the verdict is unknown */
@@ -25,6 +26,6 @@ export function printComparison(
   const lines = [...describeComparison(comparison), sides, ...objectLines, '', ...assumptions]
   if (output === 'json') console.log(JSON.stringify({ version: 1, ...comparison, assumptions }, null, 2))
   else console.log(lines.map(oneLine).join('\n'))
-  for (const gap of gaps) console.error(`incomplete: ${oneLine(gap)}`)
+  printIncomplete(gaps)
   if (verdict !== 'same') throw new ExitError(verdict === 'different' ? 1 : 3)
 }

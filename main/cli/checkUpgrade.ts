@@ -7,6 +7,7 @@ import { indexSnapshot, type Locate } from './ci/positions.ts'
 import { toCrdResults, toIssueResult } from './ci/upgradeResults.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { hasInput, type InputOptions, readInputFiles, withInputOptions } from './input.ts'
 import { startProgress } from './progress.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -67,7 +68,7 @@ async function checkUpgrade(options: CheckUpgradeOptions): Promise<void> {
   } else if (options.output === 'json')
     console.log(JSON.stringify({ version: 1, summary: headline, ...json, incomplete }, null, 2))
   else console.log([headline, ...lines].map(oneLine).join('\n'))
-  for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+  printIncomplete(incomplete)
   if (tone === 'bad') throw new ExitError(1)
   if (tone === 'unknown') throw new ExitError(3)
 }

@@ -8,6 +8,7 @@ import { apiVersionOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError } from './exit.ts'
 import { outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { addMultiSourceCommand, type OpenedSources, type SourcesOptions, withSources } from './sources.ts'
 import { oneLine } from './terminal.ts'
 
@@ -56,7 +57,7 @@ async function printDrift(
       [`${headline} (reference: ${reference})`, ...formatItems(matrix, others)].map(oneLine).join('\n'),
     )
   else process.stdout.write(formatDrift(matrix, names, output, Date.now()))
-  for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+  printIncomplete(incomplete)
   if (tone !== 'good') throw new ExitError(matrix.items.some(({ cells }) => cells.some(isDrift)) ? 1 : 3)
 }
 

@@ -15,6 +15,7 @@ import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats
 import { indexSnapshot } from './ci/positions.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { optionalChecks } from './optionalFindings.ts'
 import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -54,7 +55,7 @@ async function printFindings(options: FindingsOptions): Promise<void> {
   else console.log((output === 'json' ? formatFindingsJson(view) : formatFindingsText(view)).trimEnd())
   const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
   const gaps = [...getFindingsGaps(view).map(({ message }) => message), ...engineGaps]
-  for (const message of gaps) console.error(`incomplete: ${oneLine(message)}`)
+  printIncomplete(gaps)
   const countedFindings = view.findings.filter(item => options.failOnEngines || !isEngineFinding(item))
   if (reachesSeverity(countedFindings, options.failOn)) throw new ExitError(1)
   if (gaps.length > 0) throw new ExitError(3)

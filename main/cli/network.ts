@@ -8,6 +8,7 @@ import { describeDecision, type ReachabilityResult } from '#shared/network/reach
 import { refId } from '#shared/network/refs.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { oneLine } from './terminal.ts'
@@ -56,7 +57,7 @@ async function printNetwork(source: OpenedSource, options: NetworkOptions): Prom
   const incomplete = [...gaps, ...(result?.incomplete ?? ['Timed out before the connections were computed.'])]
   const { list = [], problems = [], workloads = [] }: Partial<NetworkResult> = result ?? {}
   const reachability = result?.check
-  for (const reason of incomplete) console.error(`incomplete: ${oneLine(reason)}`)
+  printIncomplete(incomplete)
   if (typeof list === 'string' || typeof reachability === 'string') {
     console.error(oneLine(`error: ${typeof list === 'string' ? list : reachability}`))
     return gaps.length > 0 ? 3 : 2

@@ -1,19 +1,22 @@
 import type { Command } from 'commander'
-import { listObjects } from '#main/cluster/api/index.ts'
+import { findAccessibleNamespaces, guessNamespaces, listObjects } from '#main/cluster/api/index.ts'
+import { maxFallbackNamespaces } from '#main/cluster/live/index.ts'
 import { findMissingNamespaces } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import {
-  affectsNamespace,
   type Break,
   type ClusterProblem,
   type ClusterProblems,
   type Risks,
+  selectByNamespaces,
+  selectGaps,
 } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { objectReference } from './objectReference.ts'
 import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -54,6 +57,25 @@ async function rememberNamespace({ api, signal }: OpenedSource, namespace: strin
   }).catch(ignoreErrors())
 }
 
+/** Tells a user who cannot list Pods in the whole cluster which namespaces were checked, and how to add one. */
+async function printNamespaceHint(
+  { api, signal }: OpenedSource,
+  { unreadable }: ClusterProblems,
+): Promise<void> {
+  if (!unreadable.some(({ kind, error }) => kind === 'Pod' && error.kind === 'denied')) return
+  const known = api.session.knownNamespaces()
+  const accessible = await findAccessibleNamespaces(api, await guessNamespaces(api, signal))
+  const checked = accessible.filter(name => known.includes(name)).slice(0, maxFallbackNamespaces)
+  const suggested = accessible.filter(name => !checked.includes(name))
+  const notes = [
+    checked.length === 0
+      ? 'No namespace was checked. Pass -n with a namespace that you work in. Gatehouse remembers it.'
+      : `Checked Pods in ${checked.join(', ')}. Pass -n to add a namespace. Gatehouse remembers it.`,
+    ...(suggested.length === 0 ? [] : [`You can also list Pods in ${suggested.join(', ')}.`]),
+  ]
+  for (const note of notes) console.error(`note: ${oneLine(note)}`)
+}
+
 /** A failure becomes a gap, because risks must not change the exit code. */
 async function readRisks(source: OpenedSource): Promise<Pick<Risks, 'risks' | 'gaps'>> {
   try {
@@ -82,11 +104,11 @@ async function printProblems(
   const read = () => Promise.all([readProblems(source), readRisks(source)])
   if (namespace) await rememberNamespace(source, namespace)
   const [result, forecast] = await (testWebhooks ? readAfterWebhookTests(source, read) : read())
-  const isInScope = (problem: ClusterProblem): boolean => !namespace || affectsNamespace(problem, namespace)
-  const problems = result.problems.filter(isInScope)
-  const risks = forecast.risks.filter(isInScope)
+  const scope = namespace ? [namespace] : []
+  const problems = selectByNamespaces(result.problems, scope)
+  const risks = selectByNamespaces(forecast.risks, scope)
   const incomplete = [
-    ...result.unreadable.map(({ kind, error }) => `${kind}: ${error.message}`),
+    ...selectGaps(result, scope).map(({ kind, error }) => `${kind}: ${error.message}`),
     ...(result.complete ? [] : ['Timed out before all checks finished.']),
     ...(result.staleSince === null ? [] : ['A watch was interrupted, so some objects may be out of date.']),
   ]
@@ -114,7 +136,8 @@ async function printProblems(
           .map(oneLine)
           .join('\n'),
   )
-  for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+  printIncomplete(incomplete)
+  if (!namespace) await printNamespaceHint(source, result)
   return problems.length > 0 ? 1 : incomplete.length > 0 ? 3 : 0
 }
 

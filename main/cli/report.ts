@@ -2,8 +2,8 @@ import type { Command } from 'commander'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { ExitError } from './exit.ts'
 import { outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { addMultiSourceCommand, type SourcesOptions, withSources } from './sources.ts'
-import { oneLine } from './terminal.ts'
 
 export function addReport(program: Command): void {
   addMultiSourceCommand(program, 'report')
@@ -20,6 +20,6 @@ async function printReport(options: SourcesOptions & { output: 'markdown' | 'htm
     return waitForSettled(open, state => 'file' in state, signal, Infinity)
   })
   process.stdout.write(file?.text ?? '')
-  for (const message of file?.incomplete ?? []) console.error(`incomplete: ${oneLine(message)}`)
+  printIncomplete(file?.incomplete ?? [])
   if (file?.incomplete.length !== 0) throw new ExitError(3)
 }

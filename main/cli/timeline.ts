@@ -6,9 +6,9 @@ import { pluralize } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { oneLine } from './terminal.ts'
 
 interface TimelineOptions extends SourceOptions {
   readonly since: string
@@ -39,7 +39,7 @@ export function addTimeline(program: Command): void {
           changes: result.changes.filter(({ time }) => time >= result.from),
         }
         console.log(options.output === 'json' ? formatJson(api, timeline) : formatText(timeline))
-        for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+        printIncomplete(incomplete)
         if (incomplete.length > 0) throw new ExitError(3)
       })
     })

@@ -1,11 +1,17 @@
 import { formatOriginTitle, formatOriginType, getStepCause } from '#shared/admission/trace/children.ts'
-import { explainPodOutcome, findUnmodeledKind, formatPodHeadline } from '#shared/admission/trace/headline.ts'
+import {
+  describePodDryRun,
+  explainPodOutcome,
+  findUnmodeledKind,
+  formatPodHeadline,
+} from '#shared/admission/trace/headline.ts'
 import { findPossibleDenial } from '#shared/admission/trace/possibleDenial.ts'
 import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { PolicyOrigin, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunCheckResult } from '#shared/ipc/index.ts'
 import { apiVersionOf, formatPath, omitUndefined } from '#shared/kube/index.ts'
 import { alignColumns } from './columns.ts'
+import { foldForbidden } from './incomplete.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
 /** Version of the JSON output format. See docs/reference/output.md. */
@@ -126,13 +132,14 @@ export function formatTrace(result: TracedRequest, showAll: boolean): string {
 function formatPodSummary({ request, trace: { verdict, pods } }: TracedRequest): readonly string[] {
   if (pods === undefined) return []
   const lines = [`${formatPodHeadline(request.kind.kind, verdict, pods)}.`, explainPodOutcome(pods)]
-  return lines.filter(line => line !== '').flatMap(line => indentLines(line))
+  if (pods.podDryRun !== undefined) lines.push(describePodDryRun(pods.podDryRun))
+  return [...new Set(lines)].filter(line => line !== '').flatMap(line => indentLines(line))
 }
 
 function formatRequest(result: TracedRequest, showAll: boolean): string {
   const { request, trace, check } = result
   const annotations = Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`)
-  const gaps = trace.gaps.map(({ message }) => message)
+  const gaps = foldForbidden(trace.gaps.map(({ message }) => message))
   return [
     formatHeadline(request),
     `  ${formatVerdict(trace, check)}`,

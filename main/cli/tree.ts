@@ -5,6 +5,7 @@ import { healthLabel } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { findKind, requireKind } from './kinds.ts'
 import { defaultNamespace } from './namespace.ts'
 import { objectReference } from './objectReference.ts'
@@ -68,7 +69,7 @@ async function printTree(
     console.error(oneLine(`error: ${kind} ${name} not found${namespace && ` in namespace ${namespace}`}.`))
   else console.error(oneLine(`error: Could not read ${kind} ${name}.`))
   for (const notice of map.notices) console.error(`warning: ${oneLine(notice)}`)
-  for (const gap of gaps) console.error(`incomplete: ${oneLine(gap)}`)
+  printIncomplete(gaps)
   return focusNode?.type === 'missing' ? 1 : focusNode?.type === 'object' && map.complete ? 0 : 3
 }
 

@@ -7,6 +7,7 @@ import { accessRequest, formatAccessRequest, formatAccessResource, rbacLabel } f
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { findKind } from './kinds.ts'
 import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -110,7 +111,7 @@ async function printWhoCan(
   const request = { ...result.request, verb: query.verb }
   const notes = [...result.notes, ...(nodeResourcePattern.test(request.resource) ? [nodeNote] : [])]
   const incomplete = [...getSourceWarnings(sources), ...malformed, ...disagreements]
-  for (const reason of incomplete) console.error(oneLine(`incomplete: ${reason}`))
+  printIncomplete(incomplete)
   for (const warning of warnings) console.error(oneLine(`warning: ${warning}`))
   if (options.output === 'json')
     console.log(JSON.stringify({ version: 1, request, subjects, warnings, incomplete, notes }, null, 2))

@@ -2,12 +2,14 @@ import type { Command } from 'commander'
 import { readUpTo } from '#main/cluster/api/index.ts'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { maxErrorLength } from '#shared/admission/model/errorText.ts'
+import { describeNextStep, summarizeDenial } from '#shared/admission/trace/denialSummary.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { formatGatehouseCommand } from '#shared/commands/index.ts'
 import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
+import { printIncomplete } from './incomplete.ts'
 import { objectReference } from './objectReference.ts'
 import { formatClusterProblem, problemToJson, readProblems } from './problems.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -70,6 +72,17 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   const causes = new Map<string, object>()
   const notes = new Set<string>()
   for (const [index, { state, targets, note, gap }] of results.entries()) {
+    const denial = denials[index]
+    if (state === 'unknown' && denial !== undefined && denial.attribution.failure === undefined) {
+      const summary = summarizeDenial(denial, text)
+      const lines = [
+        summary.rule,
+        ...indentLines(summary.message),
+        ...indentLines(describeNextStep(denial, summary)),
+      ]
+      const cause = { object: null, rule: summary.rule, reason: summary.message, isWarning: denial.isWarning }
+      causes.set(lines.map(oneLine).join('\n'), { ...cause, problems: [] })
+    }
     if (state !== 'found' || gap) incomplete.add(gap || note || 'The lookup timed out.')
     else if (targets.length === 0) causes.set(note, { object: null, rule: '', reason: note })
     else if (note !== '') notes.add(oneLine(note))
@@ -90,6 +103,6 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   const json = { version: 1, causes: [...causes.values()], notes: [...notes], incomplete: [...incomplete] }
   const report = [...causes.keys(), ...notes].join('\n\n') || 'No cause found.'
   console.log(options.output === 'json' ? JSON.stringify(json, null, 2) : report)
-  for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+  printIncomplete(incomplete)
   return incomplete.size === 0
 }

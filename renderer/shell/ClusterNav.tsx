@@ -11,6 +11,7 @@ import {
   Shapes,
 } from 'lucide-react'
 import { memo, type ReactNode, useState } from 'react'
+import { useForbiddenKinds } from '#renderer/components/problems/forbiddenKinds.ts'
 import { FilterField, Icon, IconButton, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import {
@@ -76,19 +77,37 @@ export const ClusterNav = memo(function ClusterNav({ context, address }: Cluster
             </button>
           </li>
         </CollapsibleGroup>
+        <ForbiddenViews context={context} address={address} />
       </ul>
     </nav>
   )
 })
 
-const ViewItems = memo(function Entries({
-  group,
-  context,
-  address,
-}: ClusterNavProps & Pick<NavEntry, 'group'>) {
+function isForbidden(entry: NavEntry | undefined, forbiddenKinds: readonly string[]): boolean {
+  return entry?.kinds?.every(kind => forbiddenKinds.includes(kind)) === true
+}
+
+/** The views that the user cannot read. Each says which permission to ask for. */
+function ForbiddenViews({ context, address }: ClusterNavProps): ReactNode {
+  const forbiddenKinds = useForbiddenKinds(context)
+  if (!getNavViews().some(({ nav }) => isForbidden(nav, forbiddenKinds))) return null
+  return (
+    <CollapsibleGroup title="No access" hasCurrent={isForbidden(viewOf(address)?.nav, forbiddenKinds)}>
+      <ViewItems group="forbidden" context={context} address={address} />
+    </CollapsibleGroup>
+  )
+}
+
+interface ViewItemsProps extends ClusterNavProps {
+  readonly group: NavEntry['group'] | 'forbidden'
+}
+
+const ViewItems = memo(function Entries({ group, context, address }: ViewItemsProps) {
+  const forbiddenKinds = useForbiddenKinds(context)
   return getNavViews().map(view => {
     const { nav } = view
-    if (nav?.group !== group || getNavViews(nav)[0] !== view) return null
+    if (nav === undefined || getNavViews(nav)[0] !== view) return null
+    if (group !== (isForbidden(nav, forbiddenKinds) ? 'forbidden' : nav.group)) return null
     const isCurrent = viewOf(address)?.nav === nav
     return (
       <NavItem

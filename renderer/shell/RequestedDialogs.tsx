@@ -1,4 +1,5 @@
 import { Suspense } from 'react'
+import { useDenialDialog } from '#renderer/components/panels/denial.ts'
 import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationDialog.ts'
 import { useOutageDialog } from '#renderer/components/panels/outage.ts'
 import { closeReview, useReviewPlan } from '#renderer/components/panels/review.ts'
@@ -25,6 +26,10 @@ const OutageDialog = lazyNamed(
   async () => (await import('#renderer/components/forecast/OutageDialog.tsx')).OutageDialog,
 )
 
+const DenialDialog = lazyNamed(
+  async () => (await import('#renderer/components/problems/DenialDialog.tsx')).DenialDialog,
+)
+
 const loadAdmission = () => import('#renderer/features/admission/index.ts')
 const EnforceDialog = lazyNamed(async () => (await loadAdmission()).EnforceDialog)
 const ExceptionDialog = lazyNamed(async () => (await loadAdmission()).ExceptionDialog)
@@ -37,6 +42,7 @@ export function RequestedDialogs() {
   const operation = useOperationDialog()
   const rollout = useRolloutDialog()
   const outage = useOutageDialog()
+  const denial = useDenialDialog()
   return (
     <>
       <Suspense>{streamRequest && <StreamDialog request={streamRequest} />}</Suspense>
@@ -47,6 +53,7 @@ export function RequestedDialogs() {
       <Suspense>{rollout?.type === 'enforce' && <EnforceDialog {...rollout} />}</Suspense>
       <Suspense>{rollout?.type === 'exempt' && <ExceptionDialog {...rollout} />}</Suspense>
       <Suspense>{outage && <OutageDialog {...outage} />}</Suspense>
+      <Suspense>{denial && <DenialDialog {...denial} />}</Suspense>
     </>
   )
 }

@@ -13,6 +13,7 @@ import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { callContextMethod, copyCurrentLink } from './actions.ts'
 import { ContextSwitcher, type ContextSwitcherProps } from './ContextSwitcher.tsx'
+import { NamespaceScope } from './NamespaceScope.tsx'
 import styles from './TopBar.module.css'
 
 export interface TopBarProps {
@@ -21,7 +22,7 @@ export interface TopBarProps {
   readonly onSearch: () => void
 }
 
-/** Shows the active context, the command palette button and the connection status. */
+/** Shows the active context and its namespaces, the command palette button and the connection status. */
 export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBarProps) {
   return (
     <header className={styles.bar}>
@@ -77,6 +78,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
           { id: 'close', label: 'Close context', run: () => requestClose(context) },
         ]}
       />
+      <NamespaceScope context={context} />
       {isSettingsOpen && entry && (
         <ContextOptionsDialog entry={entry} onClose={() => setIsSettingsOpen(false)} />
       )}

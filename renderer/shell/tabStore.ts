@@ -2,9 +2,17 @@ import { useEffect } from 'react'
 import { create } from 'zustand'
 import { announce } from '#renderer/components/ui/index.ts'
 import { withoutLinkedFilters } from '#renderer/features/resources/index.ts'
-import { type Address, formatAddress, navigate, urlFor, withoutSecrets } from '#renderer/routing/index.ts'
+import {
+  type Address,
+  formatAddress,
+  navigate,
+  parseAddress,
+  urlFor,
+  withoutSecrets,
+} from '#renderer/routing/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { type ContextId, mapValues, ownValue } from '#shared/kube/index.ts'
+import { withNamespaces } from './namespaceRoutes.ts'
 import {
   type ContextTabs,
   closeOthers,
@@ -87,7 +95,24 @@ export function getLastUrl(context: ContextId, address: string): string {
   const state = store.getState()
   const identity = tabIdentity(address)
   const candidates = [...tabsOf(state, context).addresses, ...state.pastPreviews]
-  return withoutLinkedFilters(candidates.find(other => tabIdentity(other) === identity) ?? address)
+  const last = withoutLinkedFilters(candidates.find(other => tabIdentity(other) === identity) ?? address)
+  const [wanted, previous] = [parseAddress(address), parseAddress(last)]
+  // A list that a link opened in other namespaces returns to the selected ones.
+  if (wanted?.view !== 'list' || previous === null) return last
+  return formatAddress(withNamespaces(previous, wanted.query.namespaces, []))
+}
+
+/** Changes the address of each tab of a context. The tabs must keep their identity. */
+export function mapTabs(context: ContextId, change: (address: Address) => Address): void {
+  const convert = (url: string): string => {
+    const address = parseAddress(url)
+    if (address === null || !('context' in address) || address.context !== context) return url
+    const changed = change(address)
+    return changed === address ? url : formatAddress(changed)
+  }
+  const tabs = tabsOf(store.getState(), context)
+  setTabs(context, { ...tabs, addresses: tabs.addresses.map(convert) })
+  store.setState(({ pastPreviews }) => ({ pastPreviews: pastPreviews.map(convert) }))
 }
 
 /** Each context's closed tabs, most recent last. Not persisted. */

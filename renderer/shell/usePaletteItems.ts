@@ -1,8 +1,21 @@
 import { useMemo } from 'react'
 import { createObject } from '#renderer/components/panels/create.ts'
 import { getPreferredKinds, kindKey } from '#renderer/features/resources/index.ts'
-import { useContextList, useDiscovery, useNamespaces, useSessions } from '#renderer/platform/live/index.ts'
-import { getDefaultListUrl, navigate, urlFor } from '#renderer/routing/index.ts'
+import {
+  findContextEntry,
+  useContextList,
+  useDiscovery,
+  useNamespaces,
+  useSessions,
+} from '#renderer/platform/live/index.ts'
+import {
+  formatAddress,
+  getDefaultListUrl,
+  mapContexts,
+  navigate,
+  parseAddress,
+  urlFor,
+} from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { type ContextId, kindNames, pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { getActionItems } from './actions.ts'
@@ -43,6 +56,7 @@ export function usePaletteItems(
     if (context === null) return staticItems
     const resources = discovery?.resources ?? []
     return [
+      ...getLinkItems(context, text),
       ...getNamespacedKindItems(context, resources, namespaces, text),
       ...(isSnapshot ? [] : getCreateItems(context, resources, text)),
       ...staticItems,
@@ -73,6 +87,23 @@ function toKindItem(context: ContextId, kind: ResourceInfo): PaletteItem {
     aliases: kindNames(kind).filter(name => name !== 'map'),
     run: () => navigate(getLastUrl(context, getDefaultListUrl(context, kind))),
   }
+}
+
+/** Opens a pasted `gatehouse://` link in the current context, whose name may differ from the sender's. */
+function getLinkItems(context: ContextId, text: string): readonly PaletteItem[] {
+  const route = /^gatehouse:\/\/(\S+)$/.exec(text.trim())?.[1]
+  const address = route === undefined ? null : parseAddress(route)
+  if (address === null || !('context' in address)) return []
+  return [
+    {
+      id: 'link',
+      group: 'Views',
+      title: `Open link in ${findContextEntry(context)?.label ?? context}`,
+      detail: `Copied from context ${address.context}`,
+      aliases: [text.trim().toLowerCase()],
+      run: () => navigate(formatAddress(mapContexts(address, id => (id === address.context ? context : id)))),
+    },
+  ]
 }
 
 /**

@@ -1,10 +1,13 @@
 import { useMemo } from 'react'
+import { showDenial } from '#renderer/components/panels/denial.ts'
+import { useIsAdmissionHidden } from '#renderer/components/problems/forbiddenKinds.ts'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { useContextLabels, useReadyContexts, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { looksLikeError, maxErrorLength } from '#shared/admission/model/errorText.ts'
-import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
-import { type ContextCauses, findProblemsForObject } from '#shared/ipc/index.ts'
+import { summarizeDenial } from '#shared/admission/trace/denialSummary.ts'
+import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
+import { type ContextCauses, type DenialCause, findProblemsForObject } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { PaletteItem } from './palette.ts'
 
@@ -26,6 +29,7 @@ const isPending = (value: readonly ContextCauses[] | null): boolean =>
 export function usePastedError(context: ContextId | null, text: string): PastedError | null {
   const denials = useMemo(() => findDenials(text), [text])
   const problems = useProblems(context ?? '')
+  const isAdmissionHidden = useIsAdmissionHidden(context ?? '')
   const labelOf = useContextLabels()
   const readyContexts = useReadyContexts()
   const toParams = (contexts: ContextId[]) =>
@@ -73,10 +77,20 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
       const run = (): void => navigate(urlFor.overview(context ?? ''))
       return { id, group: 'Causes', title: `Problem: ${title}`, detail, aliases: [], run }
     })
+  const explanations = denialIndexes.flatMap(index => {
+    const [denial, cause] = [denials[index], currentCauses[index]]
+    if (context === null || !denial || denial.attribution.failure) return []
+    return isAdmissionHidden || cause?.state === 'unknown'
+      ? toExplanationItem(context, denial, text, cause)
+      : []
+  })
   const items = [
+    // Another open context that can read the rule gives a better answer than the text.
+    ...(otherItems.length === 0 ? explanations : []),
     ...(currentStream.value ?? []).flatMap(entry => toItems(entry, denialIndexes)),
     ...problemItems,
     ...otherItems,
+    ...(otherItems.length === 0 ? [] : explanations),
   ]
   const notes = [
     currentStream.error?.message,
@@ -84,6 +98,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
     otherStream.error?.message,
     isLoadingOthers && 'Searching the other open contexts…',
     denialIndexes.some(hasNoLocalCause) &&
+      explanations.length === 0 &&
       !isLoadingOthers &&
       otherItems.length === 0 &&
       'If the error came from another cluster, open its context and paste the error again.',
@@ -91,8 +106,24 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   return {
     items: [...Map.groupBy(items, ({ id }) => id).values()].flatMap(duplicates => duplicates.slice(0, 1)),
     notes: [...new Set(notes.flatMap(note => (note ? [note] : [])))],
-    hasLocalCause: items.length > otherItems.length,
+    hasLocalCause:
+      items.length > 0 && items[0] !== otherItems[0] && !(isLoadingOthers && items[0] === explanations[0]),
   }
+}
+
+/** Opens what the text says about a denial, for a user who cannot read its rule. */
+function toExplanationItem(
+  context: ContextId,
+  denial: Denial,
+  text: string,
+  cause: DenialCause | undefined,
+): PaletteItem {
+  const { rule, message } = summarizeDenial(denial, text)
+  const [target] = cause?.targets ?? []
+  const url = target && urlFor.cause(context, target)
+  const title = denial.isWarning ? `Warning from ${rule}` : `Denied by ${rule}`
+  const run = (): void => showDenial({ context, denial, text, url })
+  return { id: `${title} ${message}`, group: 'Causes', title, detail: message, aliases: [], run }
 }
 
 function getUnrecognizedMessage(text: string): string {

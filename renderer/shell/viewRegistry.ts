@@ -25,6 +25,8 @@ export interface NavEntry {
   readonly title: string
   readonly icon: LucideIcon
   readonly badge?: FunctionComponent<BadgeProps>
+  /** The entry folds away for a user who can list none of these kinds. */
+  readonly kinds?: readonly string[]
 }
 
 interface AnyAddress {

@@ -16,6 +16,7 @@ import {
   Webhook,
 } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { policyKindNames, webhookKindNames } from '#renderer/components/problems/forbiddenKinds.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ClustersPage, openContexts, showAddDialog } from '#renderer/features/contexts/index.ts'
 import type { AdmissionQuery, DriftParams } from '#renderer/routing/index.ts'
@@ -103,7 +104,12 @@ registerView('helm', {
   component: lazyView(async () => (await import('#renderer/features/helm/HelmView.tsx')).HelmView),
 })
 
-const apisNav: NavEntry = { group: 'Resources', title: 'APIs', icon: Blocks }
+const apisNav: NavEntry = {
+  group: 'Resources',
+  title: 'APIs',
+  icon: Blocks,
+  kinds: ['CustomResourceDefinition', 'APIService'],
+}
 registerView('apis', {
   title: 'APIs',
   nav: apisNav,
@@ -117,7 +123,7 @@ registerView('upgrade', {
   component: lazyView(async () => (await import('#renderer/features/upgrade/UpgradeView.tsx')).UpgradeView),
 })
 
-const policiesNav: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText }
+const policiesNav: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText, kinds: policyKindNames }
 registerView('policies', {
   title: 'Policies',
   nav: policiesNav,
@@ -150,7 +156,7 @@ registerView('scratchpad', {
 
 registerView('webhooks', {
   title: 'Webhooks',
-  nav: { group: 'Policy', title: 'Webhooks', icon: Webhook },
+  nav: { group: 'Policy', title: 'Webhooks', icon: Webhook, kinds: webhookKindNames },
   keywords: ['webhook'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).WebhooksView),
 })
@@ -169,7 +175,13 @@ registerView('pipeline', { ...traceView, isAlias: true })
 
 registerView('findings', {
   title: 'Findings',
-  nav: { group: 'Policy', title: 'Findings', icon: TriangleAlert, badge: FindingsBadge },
+  nav: {
+    group: 'Policy',
+    title: 'Findings',
+    icon: TriangleAlert,
+    badge: FindingsBadge,
+    kinds: [...policyKindNames, ...webhookKindNames],
+  },
   keywords: ['problems', 'risks', 'lint'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).FindingsView),
 })

@@ -91,6 +91,8 @@ export interface LoadStatus {
     readonly error: AppErrorBody
     /** Set if only one named object is unreadable. */
     readonly object?: string
+    /** The namespaces in which the kind was read completely. */
+    readonly readIn?: readonly string[]
   }[]
   /** When the connection was lost, in milliseconds since the epoch. Null while connected. */
   readonly staleSince: number | null

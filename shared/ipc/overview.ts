@@ -128,7 +128,11 @@ export interface TlsSecretCertificates {
 }
 
 export const overview = {
-  'overview.view': stateStream<Overview>()(z.strictObject({ context: contextId }), noParams),
+  /** `namespaces` limits the counts of namespaced kinds. */
+  'overview.view': stateStream<Overview>()(
+    z.strictObject({ context: contextId, namespaces: z.array(z.string()).optional() }),
+    noParams,
+  ),
   'overview.controlPlane': stateStream<ControlPlane>()(z.strictObject({ context: contextId }), noParams),
   /** Reads `kubernetes.io/tls` Secrets, retaining only `tls.crt`. Called only on user request. */
   'overview.tlsSecrets': method<TlsSecretCertificates>()(z.strictObject({ context: contextId })),

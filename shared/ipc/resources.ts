@@ -30,7 +30,14 @@ export const resources = {
     z.strictObject({ context: contextId, group: z.string(), version: z.string(), kind: z.string() }),
   ),
   /** Streams the namespace list, falling back to known namespaces if listing is forbidden. */
-  'resources.namespaces': stateStream<NamespaceList>()(z.strictObject({ context: contextId }), noParams),
+  'resources.namespaces': stateStream<NamespaceList>()(
+    z.strictObject({
+      context: contextId,
+      /** If set, the fallback also tries these names, and those that the user's identity and rules suggest. */
+      candidates: z.array(z.string().max(253)).max(50).optional(),
+    }),
+    noParams,
+  ),
 }
 
 export interface NamespaceList {

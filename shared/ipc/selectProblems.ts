@@ -17,3 +17,21 @@ export function findProblemsForObject(
     ),
   )
 }
+
+/** The problems or risks that affect any of the namespaces. Empty `namespaces` means all. */
+export function selectByNamespaces<Problem extends ClusterProblem>(
+  problems: readonly Problem[],
+  namespaces: readonly string[],
+): readonly Problem[] {
+  if (namespaces.length === 0) return problems
+  return problems.filter(problem => namespaces.some(name => affectsNamespace(problem, name)))
+}
+
+/** The unreadable kinds, without those that were read in all of the namespaces. Empty `namespaces` means all. */
+export function selectGaps(
+  { unreadable }: Pick<ClusterProblems, 'unreadable'>,
+  namespaces: readonly string[],
+): ClusterProblems['unreadable'] {
+  if (namespaces.length === 0) return unreadable
+  return unreadable.filter(({ readIn = [] }) => !namespaces.every(name => readIn.includes(name)))
+}

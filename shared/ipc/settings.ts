@@ -48,7 +48,7 @@ export const settingsSchema = z.strictObject({
    * namespaces is forbidden.
    */
   usedNamespaces: z.record(z.string(), z.array(z.string())),
-  /** The initial namespace filter by context ID. Empty means all; unset uses the kubeconfig's. */
+  /** The namespaces selected in the top bar, by context ID. Empty means all; unset uses the kubeconfig's. */
   defaultNamespaces: z.record(z.string(), z.array(z.string())),
   /** Glob patterns (`*` and `?`) for the names of read-only contexts. */
   protectedContexts: z.array(z.string()),

@@ -40,6 +40,8 @@ export const timeline = {
       /** Defaults to now, or to the time of a snapshot. */
       until: z.number().optional(),
       namespace: z.string().max(253),
+      /** Several namespaces, if `namespace` is empty. */
+      namespaces: z.array(z.string().max(253)).optional(),
       /** Limits the result to these objects, as `kind/namespace/name`. */
       objects: z.array(z.string()).optional(),
       refreshCount: z.int().optional(),

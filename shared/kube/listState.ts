@@ -9,6 +9,8 @@ export type ObjectListState =
       readonly staleSince: number | null
       /** Set if `items` may be incomplete. */
       readonly partialError?: AppErrorBody
+      /** If a cluster-wide list is forbidden, the namespaces whose objects are all in `items`. */
+      readonly readIn?: readonly string[]
     }
   | { readonly state: 'loading' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }

@@ -3,10 +3,10 @@ import { type CiFormat, ciFormats, formatReport, isCiFormat } from '../ci/format
 import { indexObjects, listObjects } from '../ci/positions.ts'
 import { ExitError, UsageError } from '../exit.ts'
 import { addSourceCommand, appendValue, outputOption } from '../flags.ts'
+import { printIncomplete } from '../incomplete.ts'
 import { hasInput, readInputFiles } from '../input.ts'
 import { withManifestOptions } from '../manifests.ts'
 import { withSource } from '../session.ts'
-import { oneLine } from '../terminal.ts'
 import { type ChangeOptions, forecastChanges } from './forecast.ts'
 import { formatPlanResult, planResultToJson, toPlanReport } from './output.ts'
 
@@ -42,7 +42,7 @@ async function plan(options: PlanOptions): Promise<void> {
       )
     else if (output === 'json') console.log(JSON.stringify(planResultToJson(source.api, result), null, 2))
     else console.log(formatPlanResult(result))
-    for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+    printIncomplete(incomplete)
     return impact.breaks.length + rejections.length > 0 ? 1 : incomplete.length > 0 ? 3 : 0
   })
   throw new ExitError(code)

@@ -75,7 +75,7 @@ export function watchForecast<Value>(
       ? Math.max(minRefreshPauseMs, 50 * durationMs)
       : Math.max(loadingPauseMs, durationMs / 4)
     loadingSince = complete ? null : (loadingSince ?? clock.elapsed())
-    if (loadingSince === null) latest = { ...value, complete, gaps: listGaps(status, value.gaps) }
+    if (loadingSince === null) latest = toResult(value, status)
     else if (clock.elapsed() - loadingSince > maxReloadMs) latest = loading
     return latest
   })
@@ -86,6 +86,16 @@ export function watchForecast<Value>(
       stream.close()
     },
   }
+}
+
+function toResult<Value>(
+  { unneededKinds, ...value }: WithGaps<Value>,
+  status: LoadStatus,
+): Value & ForecastStatus {
+  const unreadable = status.unreadable.filter(
+    ({ kind, error }) => error.kind !== 'denied' || !unneededKinds?.has(kind),
+  )
+  return { ...(value as Value), complete: true, gaps: listGaps({ ...status, unreadable }, value.gaps) }
 }
 
 /** A user with one namespace, or a small snapshot, lacks a dozen kinds for one reason. */

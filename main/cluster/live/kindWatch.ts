@@ -3,7 +3,7 @@ import type { SharedWatch, StoreFactory, Watches } from '#main/cluster/watch/ind
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import { type ResourceInfo, resourceKey, toResource } from '#shared/kube/index.ts'
 import { loadStateOf, missingKindState } from './loadState.ts'
-import { NamespaceFallback } from './namespaceFallback.ts'
+import { hasFallback, NamespaceFallback, narrowTo } from './namespaceFallback.ts'
 import type { SummaryStore } from './summaryStore.ts'
 
 export interface KindQuery<Summary> {
@@ -62,7 +62,7 @@ export class KindWatch<Summary> {
     this.#stop()
     this.#info = info
     if (info === null) return
-    if (info.namespaced && this.#query.namespace === undefined)
+    if (hasFallback(info, this.#query) && this.#query.namespace === undefined)
       this.#fallback = new NamespaceFallback(namespace => this.#acquire(info, namespace))
     this.#primary = this.#acquire(info, this.#query.namespace ?? '')
     this.#fallback?.update(this.#primary.watch.phase.get())
@@ -121,6 +121,25 @@ export class KindWatch<Summary> {
     return { ...base, ...loadState, ...(snapshotError && { error: snapshotError }) }
   }
 
+  /** The state within these namespaces, where a forbidden cluster-wide list may be no gap. Empty means all. */
+  getStatusIn(selected: readonly string[]): OverviewSource {
+    const status = this.getStatus()
+    if (selected.length === 0) return status
+    if (this.isFallbackLoading) return { ...status, state: 'loading', error: null, namespaces: selected }
+    if (status.namespaces.length === 0) return { ...status, namespaces: selected }
+    const watches = this.#namespaceWatches.filter(({ namespace }) => selected.includes(namespace))
+    const states = watches.map(({ watch }) => loadStateOf(watch.phase.get(), watch.isSynced))
+    const failing = states.find(({ state }) => state !== 'live')
+    if (watches.length === 0) return { ...status, state: 'unreadable', namespaces: selected }
+    const namespaces = watches.map(({ namespace }) => namespace)
+    return {
+      ...status,
+      namespaces,
+      ...(selected.every(name => namespaces.includes(name)) && { error: null }),
+      ...failing,
+    }
+  }
+
   close(): void {
     this.#isClosed = true
     this.#unsubscribe()
@@ -141,7 +160,9 @@ export class KindWatch<Summary> {
   #acquire(info: ResourceInfo, namespace: string): WatchHandle<Summary> {
     const { api, watches, onChange } = this.#options
     const { storeFactory, labelSelector = '', fieldSelector = '' } = this.#query
-    const target = { resource: toResource(info), namespace, labelSelector, fieldSelector }
+    const isFallback = namespace !== (this.#query.namespace ?? '')
+    const scope = isFallback ? narrowTo(info, namespace) : { namespace }
+    const target = { resource: toResource(info), labelSelector, fieldSelector, ...scope }
     const watch = watches.share(api, target, storeFactory)
     const subscriptions = [
       watch.store.subscribe(onChange),

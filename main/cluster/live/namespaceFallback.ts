@@ -1,7 +1,27 @@
+import { isNamespaceResource, nameSelector } from '#main/cluster/watch/index.ts'
 import type { SourcePhase } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /** Maximum number of per-namespace watches for a background view. */
 export const maxFallbackNamespaces = 20
+
+interface Narrowing {
+  readonly namespace: string
+  readonly fieldSelector?: string
+}
+
+/** Whether a cluster-wide query can be answered for single namespaces. Namespaces themselves are read by name. */
+export function hasFallback(
+  info: ResourceInfo,
+  query: Readonly<Partial<Record<'labelSelector' | 'fieldSelector', string>>>,
+): boolean {
+  return info.namespaced || (isNamespaceResource(info) && !query.labelSelector && !query.fieldSelector)
+}
+
+/** The fields that limit such a query to one namespace. */
+export function narrowTo(info: ResourceInfo, namespace: string): Narrowing {
+  return info.namespaced ? { namespace } : { namespace: '', fieldSelector: nameSelector(namespace) }
+}
 
 /** Watches each readable namespace while a cluster-wide watch is forbidden. */
 export class NamespaceFallback<Watch extends { release(): void }> {
@@ -16,6 +36,11 @@ export class NamespaceFallback<Watch extends { release(): void }> {
 
   get watches(): readonly Watch[] {
     return [...this.#watches.values()]
+  }
+
+  /** In the order of `watches`. */
+  get namespaces(): readonly string[] {
+    return [...this.#watches.keys()]
   }
 
   /** Call with each phase of the cluster-wide watch. */

@@ -9,7 +9,7 @@ import {
 } from '#shared/kube/index.ts'
 import { ListedObjects } from './listedObjects.ts'
 import { loadStateOf } from './loadState.ts'
-import { NamespaceFallback } from './namespaceFallback.ts'
+import { hasFallback, NamespaceFallback, narrowTo } from './namespaceFallback.ts'
 
 export interface LiveQuery {
   readonly info: ResourceInfo
@@ -51,7 +51,7 @@ export class WatchSet {
     this.#entries.set(key, entry)
     this.#usedKeys.add(key)
     const result = getResult(entry)
-    if (!query.allowPartial || !info.namespaced || namespace !== '') return result
+    if (!query.allowPartial || !hasFallback(info, query) || namespace !== '') return result
     entry.fallback.update(entry.watch.phase.get())
     if (result.state !== 'unreadable') return result
     const parts = entry.fallback.watches.map(getResult)
@@ -65,6 +65,7 @@ export class WatchSet {
       items: namespaceResults.flatMap(itemsOf),
       staleSince,
       partialError: result.error,
+      readIn: entry.fallback.namespaces.filter((_, index) => parts[index]?.state === 'known'),
     }
   }
 
@@ -87,7 +88,7 @@ export class WatchSet {
     const target = { resource: toResource(info), namespace, labelSelector, fieldSelector }
     const watch = this.#watches.objects(this.#api, target, format)
     const unsubscribe = watch.subscribe(this.#onChange)
-    const fallback = new NamespaceFallback(namespace => this.#open({ ...query, namespace }))
+    const fallback = new NamespaceFallback(name => this.#open({ ...query, ...narrowTo(info, name) }))
     const release = (): void => {
       fallback.release()
       unsubscribe()

@@ -1,11 +1,24 @@
 import type { LoadStatus } from '#shared/ipc/index.ts'
 import { getListError, type ObjectListState } from '#shared/kube/index.ts'
 
+export type UnreadableKind = LoadStatus['unreadable'][number]
+
+/** Keeps the last entry of each kind. A namespace counts as read only if every entry has read it. */
+export function mergeUnreadable(entries: readonly UnreadableKind[]): readonly UnreadableKind[] {
+  const byKind = new Map<string, UnreadableKind>()
+  for (const { readIn: own = [], ...entry } of entries) {
+    const previous = byKind.get(entry.kind)
+    const readIn = own.filter(name => previous === undefined || previous.readIn?.includes(name))
+    byKind.set(entry.kind, readIn.length === 0 ? entry : { ...entry, readIn })
+  }
+  return [...byKind.values()]
+}
+
 export function combineLoadStatus(parts: readonly Partial<LoadStatus>[]): LoadStatus {
   const unreadableKinds = parts.flatMap(({ unreadable = [] }) => unreadable)
   return {
     complete: parts.every(({ complete }) => complete !== false),
-    unreadable: [...new Map(unreadableKinds.map(entry => [entry.kind, entry])).values()],
+    unreadable: mergeUnreadable(unreadableKinds),
     staleSince: parts.find(({ staleSince }) => typeof staleSince === 'number')?.staleSince ?? null,
   }
 }
@@ -14,7 +27,10 @@ export function toLoadStatus(kind: string, list: ObjectListState): LoadStatus {
   const error = getListError(list)
   return {
     complete: list.state !== 'loading',
-    unreadable: error === null ? [] : [{ kind, error }],
+    unreadable:
+      error === null
+        ? []
+        : [{ kind, error, ...(list.state === 'known' && list.readIn && { readIn: list.readIn }) }],
     staleSince: list.state === 'known' ? list.staleSince : null,
   }
 }

@@ -6,6 +6,7 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LoadStatus, OverviewSource } from '#shared/ipc/index.ts'
 import { eventKind, type GraphResource, type Kind } from './graphResource.ts'
 import type { IndexedGraph } from './indexedGraph.ts'
+import { mergeUnreadable, type UnreadableKind } from './loadStatus.ts'
 import { getStoreFactory } from './stores.ts'
 import type { Availability, WatchFilter } from './types.ts'
 
@@ -109,7 +110,10 @@ export class GraphLoader {
 
   /** Opens the watches that the last computation required and closes the others. Returns their errors. */
   syncWatches(): Omit<LoadStatus, 'complete'> {
-    const unreadable = new Map([...this.#kindsOverLimit].map(kind => [kind, watchLimitError]))
+    const unreadable: UnreadableKind[] = [...this.#kindsOverLimit].map(kind => ({
+      kind,
+      error: watchLimitError,
+    }))
     let staleSince: number | null = null
     for (const [watch, close] of this.#watches) {
       const { isUsed, status, kind } = watch
@@ -117,10 +121,15 @@ export class GraphLoader {
       if (!isUsed) close()
       else if (watch.watcher === null) this.#open(watch)
       else if (status?.state === 'stale') staleSince = Math.max(staleSince ?? 0, status.since)
-      else if (status?.error) unreadable.set(kind.kind, status.error)
+      else if (status?.error)
+        unreadable.push({
+          kind: kind.kind,
+          error: status.error,
+          ...(status.namespaces.length > 0 && { readIn: status.namespaces }),
+        })
     }
     this.#kindsOverLimit.clear()
-    return { staleSince, unreadable: [...unreadable].map(([kind, error]) => ({ kind, error })) }
+    return { staleSince, unreadable: mergeUnreadable(unreadable) }
   }
 
   close(): void {

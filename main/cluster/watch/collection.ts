@@ -89,6 +89,10 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     return this.#sink.isBackground
   }
 
+  get canGet(): boolean {
+    return this.#requests.objectName !== null
+  }
+
   get isWatching(): boolean {
     return this.#connection !== null && this.version !== ''
   }
@@ -215,6 +219,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
         case 'pages':
         case 'poll':
           return await this.#list(step)
+        case 'get':
+          return await this.#get()
       }
     } catch (error) {
       if (this.#interruption !== null) return this.#interruption
@@ -312,6 +318,17 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     this.version = version
     this.#sink.commit()
     this.#markLive(step === 'poll' ? 'polling' : this.#getFallback())
+    return { type: 'listed' }
+  }
+
+  async #get(): Promise<WatchOutcome> {
+    this.version = ''
+    const items = await this.#requests.getObject(this.#stepController.signal)
+    if (items === null) return this.#requests.malformed('not an object')
+    this.#sink.begin()
+    for (const item of items) this.#sink.put(item)
+    this.#sink.commit()
+    this.#phases.setLive('polling')
     return { type: 'listed' }
   }
 

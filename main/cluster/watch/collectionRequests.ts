@@ -1,9 +1,9 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
+import { type AppErrorBody, ignoreErrors } from '#shared/errors/index.ts'
 import type { WatchOutcome } from './decisions.ts'
 import { Decoder } from './decode.ts'
-import { describeTarget, type RequestOptions } from './target.ts'
-import type { RequestFormat, WatchTarget } from './types.ts'
+import { describeTarget, getRequest, getSelectedName, type RequestOptions } from './target.ts'
+import type { ReceivedItem, RequestFormat, WatchTarget } from './types.ts'
 
 /** The request options, decoders and error context of one collection, according to current discovery. */
 export class CollectionRequests {
@@ -19,6 +19,22 @@ export class CollectionRequests {
 
   get isTable(): boolean {
     return this.#format.format === 'table'
+  }
+
+  /** The name of the only object, if a get can replace the list. Otherwise null. */
+  get objectName(): string | null {
+    const info = this.#api.find(this.target.resource)
+    return info?.verbs.includes('get') && !this.isTable ? getSelectedName(this.target, info.namespaced) : null
+  }
+
+  /** Reads that object as a list of one object or none. Null if the response is not an object. @throws AppError */
+  async getObject(signal: AbortSignal): Promise<readonly ReceivedItem[] | null> {
+    const request = getRequest(this.options(signal), this.objectName ?? '')
+    const response = await this.#api.session.request(request).catch(ignoreErrors('gone'))
+    if (response === null) return []
+    const decoder = this.createDecoder()
+    const page = decoder.decodePage({ items: [decoder.parseJson(await response.text())] })
+    return page?.unnamedCount === 0 ? page.items : null
   }
 
   get description(): string {

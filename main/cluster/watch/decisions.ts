@@ -1,10 +1,10 @@
 import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
 
 /**
- * A reflector's next action: a streaming list, a paginated list, a watch from the last version, or a periodic
- * list.
+ * A reflector's next action: a streaming list, a paginated list, a watch from the last version, a periodic
+ * list, or a periodic get of one object.
  */
-export type Step = 'stream' | 'pages' | 'watch' | 'poll'
+export type Step = 'stream' | 'pages' | 'watch' | 'poll' | 'get'
 
 export type WatchOutcome =
   /** A list is complete. */
@@ -28,6 +28,8 @@ export type WatchOutcome =
 export interface ReflectorState {
   readonly canList: boolean
   readonly canWatch: boolean
+  /** The target is one named object, so a get can replace a forbidden list. */
+  readonly canGet?: boolean
   /** False after falling back from `sendInitialEvents` to paginated lists. */
   readonly canStream: boolean
   readonly hasResourceVersion: boolean
@@ -167,6 +169,8 @@ function reconnect(state: ReflectorState, openMs: number, status: StatusUpdate):
 }
 
 function handleListed(state: ReflectorState, step: Step): Decision {
+  if (step === 'get')
+    return { state: { ...state, failures: 0 }, status: keepStatus, step, wait: { type: 'poll' } }
   const next = { ...state, failures: 0, hasResourceVersion: state.canWatch }
   const wait: Decision['wait'] = step === 'poll' ? { type: 'poll' } : noWait
   return { state: next, status: keepStatus, step: getResumeStep(next), wait }
@@ -245,10 +249,11 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
   }
 }
 
-/** Watch and list are separate permissions, so fall back to polling if only watch is forbidden. */
+/** Watch, list and get are separate permissions, so fall back from each to the next. */
 function handleForbidden(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   if (step === 'stream') return fallBackTo('pages', state)
   if (step === 'watch') return fallBackTo('poll', state)
+  if (step !== 'get' && state.canGet) return { state, status: keepStatus, step: 'get', wait: noWait }
   return { ...waitForChange({ ...state, hasResourceVersion: false }, { type: 'denied', error }), step }
 }
 

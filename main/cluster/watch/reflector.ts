@@ -13,7 +13,7 @@ import {
 import type { WatchDependencies } from './dependencies.ts'
 import type { ReflectorHandover } from './handover.ts'
 import { PhaseTracker } from './phaseTracker.ts'
-import { describeTarget } from './target.ts'
+import { describeTarget, isNamespaceResource } from './target.ts'
 import type { RequestFormat, WatchSink, WatchTarget } from './types.ts'
 import { WakeSignal } from './wakeSignal.ts'
 
@@ -136,7 +136,8 @@ export class Reflector {
         const predatesWake = result.outcome.type === 'failed' && wakeCount !== this.#wakeCount
         const outcome: WatchOutcome = predatesWake ? { type: 'resumed' } : result.outcome
         const hasResourceVersion = this.#reader.version !== ''
-        const decision = decideNextStep({ ...state, hasResourceVersion }, step, outcome, openMs)
+        const { canGet } = this.#reader
+        const decision = decideNextStep({ ...state, hasResourceVersion, canGet }, step, outcome, openMs)
         this.#logOutcome(step, outcome, openMs)
         await this.#applyDecision(decision)
         state = decision.state
@@ -154,7 +155,7 @@ export class Reflector {
   /** Falls back to polling behind a buffering proxy, and to a paginated list if streaming lists hang. */
   #applyFallback(step: Step): Step {
     const { buffering } = this.#environment
-    if (buffering.state.get() === 'buffered') return 'poll'
+    if (buffering.state.get() === 'buffered' && step !== 'get') return 'poll'
     return step === 'stream' && !buffering.shouldStream ? 'pages' : step
   }
 
@@ -312,8 +313,12 @@ export class Reflector {
   }
 
   async #filterReadable(namespaces: readonly string[]): Promise<readonly string[]> {
+    const { resource } = this.#target
+    // A RoleBinding can grant get on its own Namespace, but nothing else that is cluster-scoped.
+    const verb = isNamespaceResource(resource) ? 'get' : 'list'
+    if (verb === 'list' && this.#api.find(resource)?.namespaced === false) return []
     try {
-      return await this.#api.allowedNamespaces('list', this.#target.resource, namespaces)
+      return await this.#api.allowedNamespaces(verb, resource, namespaces)
     } catch (error) {
       this.#environment.log('warn', `cannot check namespace permissions for ${this.#describeTarget()}`, error)
       return []

@@ -1,6 +1,6 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
-import { resourceKey } from '#shared/kube/index.ts'
+import { parseFieldSelector, type Resource, resourceKey } from '#shared/kube/index.ts'
 import type { ReceivedItem, WatchFormat, WatchTarget } from './types.ts'
 
 /** `pods in namespace shop`, `pods in all namespaces`, `nodes`. */
@@ -82,6 +82,31 @@ export type ObjectName = Pick<ReceivedItem, 'namespace' | 'name'>
 /** The field selector for one name. RBAC names may contain the characters that need escaping. */
 export function nameSelector(name: string): string {
   return `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}`
+}
+
+/** The name of the only object that a target can select, or null. */
+export function getSelectedName(target: WatchTarget, isNamespaced: boolean): string | null {
+  if (target.labelSelector !== '' || (isNamespaced && target.namespace === '')) return null
+  const fields = parseFieldSelector(target.fieldSelector)
+  const [term, ...others] = fields.ok ? fields.selector : []
+  if (term?.field !== 'metadata.name' || term.negated || others.length > 0) return null
+  // These names would address the collection or its parent.
+  return ['', '.', '..'].includes(term.value) ? null : term.value
+}
+
+export function getRequest(options: RequestOptions, name: string): ApiRequest {
+  const { resource, namespace } = options.target
+  return {
+    ...baseRequest(options, 'list'),
+    path: resourcePath(resource, { namespace, name }),
+    // As in a watch event, the response is a single object.
+    accept: getAcceptHeader(options.format, 'watch'),
+    purpose: `get ${resource.resource} ${name}${namespace && ` in namespace ${namespace}`}`,
+  }
+}
+
+export function isNamespaceResource({ group, resource }: Resource): boolean {
+  return group === '' && resource === 'namespaces'
 }
 
 /** A minimal list that fails if the server has not reached the resourceVersion. */

@@ -10,7 +10,7 @@ import type { Subscriber } from './feed.ts'
 import { Heartbeat } from './heartbeat.ts'
 import { metadataStoreFactory, ObjectWatchHandle, objectStoreFactory } from './objectStore.ts'
 import { ResourceFeeds } from './resourceFeeds.ts'
-import { targetKey } from './target.ts'
+import { getSelectedName, targetKey } from './target.ts'
 import type { SharedWatch, StoreFactory, Watches, WatchStore, WatchTarget } from './types.ts'
 
 interface Entry extends Subscriber {
@@ -88,6 +88,8 @@ class WatchRegistry implements Watches {
     const phases = [...this.#byClient]
       .flatMap(([api, factories]) => (api.context === context ? [...factories] : []))
       .flatMap(([factory, entries]) => (factory.isBackground ? [] : [...entries.values()]))
+      // Polling one object with get says nothing about the connection.
+      .filter(({ query }) => getSelectedName(query.target, false) === null)
       .map(({ phase }) => phase.get())
     return (['polling', 'listWatch'] as const).find(fallback =>
       phases.some(phase => phase.phase === 'live' && phase.fallback === fallback),

@@ -2,6 +2,7 @@
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { LiveView, Loader, type Sources } from '#main/cluster/live/index.ts'
+import { toLoadStatus } from '#main/cluster/model/index.ts'
 import type {
   FailureReport,
   HelmDetails,
@@ -159,14 +160,14 @@ export function watchFailures(options: HelmViewOptions): StreamSource<unknown, F
   const { read } = createRevisionReader(options, view)
   return view.start((sources): FailureReport => {
     const { lists, revisions } = read(sources, { statusFilter: isFailedOrPending })
-    const errors = [
-      ...lists.map((list, index) => ({ kind: storageKinds[index] ?? '', error: getListError(list) })),
-      { kind: 'HelmRelease', error: revisions.find(({ error }) => error !== null)?.error },
-    ]
+    const releaseError = revisions.find(({ error }) => error !== null)?.error
     return {
       failures: revisions.flatMap(({ failure, isLoaded }) => (isLoaded && failure) || []),
       complete: lists.every(({ state }) => state !== 'loading') && revisions.every(item => item.isLoaded),
-      unreadable: errors.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
+      unreadable: [
+        ...lists.flatMap((list, index) => toLoadStatus(storageKinds[index] ?? '', list).unreadable),
+        ...(releaseError ? [{ kind: 'HelmRelease', error: releaseError }] : []),
+      ],
       staleSince: staleSinceOf(lists),
     }
   })

@@ -22,7 +22,8 @@ export function createOverview(options: OverviewOptions): {
   const { contexts, clock } = options
   const openControlPlaneStream = shareStream((api, notify) => watchControlPlane(options, api, notify))
   const handlers: HandlersOf<'overview'> = {
-    'overview.view': ({ context }, notify) => watchInventory(options, contexts.get(context), notify),
+    'overview.view': ({ context, namespaces }, notify) =>
+      watchInventory(options, contexts.get(context), notify, namespaces),
     'overview.controlPlane': ({ context }, notify) => openControlPlaneStream(contexts.get(context), notify),
     'overview.tlsSecrets': ({ context }, signal) => listTlsCertificates(contexts.get(context), signal),
   }

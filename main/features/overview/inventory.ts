@@ -17,11 +17,12 @@ const pvcInfo = kindInfo(kinds.volumeClaim)
 const pvcQuery = { ...pvcInfo, storeFactory: createHealthStoreFactory(pvcInfo) }
 const nodeQuery = { group: '', kind: 'Node', storeFactory: defineSummaryStore('objects', readNode) }
 
-/** Counts nodes, workloads and PVCs by state. */
+/** Counts nodes, workloads and PVCs by state. Empty `namespaces` means all. */
 export function watchInventory(
   { watches, clock }: { readonly watches: Watches; readonly clock: Clock },
   api: ApiClient,
   notify: () => void,
+  namespaces: readonly string[] = [],
 ): StreamSource<unknown, Overview> {
   const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
   const workloadWatches = workloadQueries.map(kind => ({ kind, watch: view.watchKind(kind) }))
@@ -31,7 +32,7 @@ export function watchInventory(
     nodes: summarizeNodes(nodes),
     workloads: workloadWatches
       .filter(({ kind, watch }) => isBuiltInGroup(kind.group) || watch.getStatus().state !== 'notServed')
-      .map(({ kind, watch }) => countByState(watch, kind)),
-    claims: countByState(pvcs, pvcInfo),
+      .map(({ kind, watch }) => countByState(watch, kind, namespaces)),
+    claims: countByState(pvcs, pvcInfo, namespaces),
   }))
 }

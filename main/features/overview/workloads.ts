@@ -33,9 +33,29 @@ const severityOrder = { bad: 0, warning: 1, unknown: 2, good: 3, none: 4 } as co
 const maxStates = 24
 
 /** Counts a kind's objects by state, worst first. */
-export function countByState(watch: KindWatch<string>, kind: KindInfo): KindCounts {
-  const tallies = [...watch.counts].map(([healthKey, count]) => toTally(healthKey, count, kind))
-  return { source: watch.getStatus(), total: watch.total, stateCounts: sortBySeverity(tallies) }
+export function countByState(
+  watch: KindWatch<string>,
+  kind: KindInfo,
+  namespaces: readonly string[],
+): KindCounts {
+  const counts = [...(namespaces.length === 0 ? watch.counts : countIn(watch, new Set(namespaces)))]
+  return {
+    source: watch.getStatusIn(namespaces),
+    total: counts.reduce((sum, [, count]) => sum + count, 0),
+    stateCounts: sortBySeverity(counts.map(([healthKey, count]) => toTally(healthKey, count, kind))),
+  }
+}
+
+function countIn(
+  { stores }: KindWatch<string>,
+  namespaces: ReadonlySet<string>,
+): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>()
+  for (const { summaries } of stores)
+    for (const [key, healthKey] of summaries)
+      if (namespaces.has(key.slice(0, key.indexOf('/'))))
+        counts.set(healthKey, (counts.get(healthKey) ?? 0) + 1)
+  return counts
 }
 
 export function sortBySeverity(tallies: readonly StateCount[]): readonly StateCount[] {

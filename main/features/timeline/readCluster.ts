@@ -1,6 +1,7 @@
 /** Reads what the cluster remembers about its changes, with one paged list for each kind. */
+import { findAccessibleNamespaces } from '#main/cluster/api/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { getOrCreate, mapConcurrent } from '#shared/async/index.ts'
+import { getOrCreate, mapConcurrent, once } from '#shared/async/index.ts'
 import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterTimeline } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
@@ -11,7 +12,8 @@ import { type Cluster, listKind, readSystemNamespace } from './requests.ts'
 
 interface Query {
   readonly from: number
-  readonly namespace: string
+  /** Empty for all. */
+  readonly namespaces: readonly string[]
   readonly signal: AbortSignal
 }
 
@@ -37,11 +39,11 @@ export async function readCluster({ api, runJob }: Cluster, query: Query): Promi
   const fail = (reason: string, name: string): void =>
     void getOrCreate(namesByReason, reason, () => []).push(name)
   const facts: Fact[] = []
-  const read = async (info: ResourceInfo): Promise<void> => {
+  const read = async (info: ResourceInfo, namespace: string): Promise<void> => {
     const format = fullKindPattern.test(`${info.group}/${info.kind}`) ? 'objects' : 'metadata'
     const parse = (body: Uint8Array) => runJob('readFacts', body, { info, from: query.from, controlPlane })
     let count = 0
-    for await (const page of listKind(api, { ...query, info, format, parse })) {
+    for await (const page of listKind(api, { signal: query.signal, namespace, info, format, parse })) {
       if (facts.push(...page.items) > maxFacts) {
         facts.sort((a, b) => b.time - a.time).length = maxFacts
         namesByReason.set('There are too many. Select a namespace or a shorter time.', ['changes'])
@@ -51,21 +53,28 @@ export async function readCluster({ api, runJob }: Cluster, query: Query): Promi
         return fail(`The limit is ${maxObjectsPerKind} of a kind. Select a namespace.`, info.resource)
     }
   }
+  const isScoped = query.namespaces.length > 0
+  const getAccessible = once(() => findAccessibleNamespaces(api))
   const listed = resources
-    .filter(info => info.preferred && info.verbs.includes('list') && (info.namespaced || !query.namespace))
+    .filter(info => info.preferred && info.verbs.includes('list') && (info.namespaced || !isScoped))
     .filter(({ group, kind }) => !routineKindPattern.test(`${group}/${kind}`))
-  await mapConcurrent(listed, 6, info =>
-    read(info).catch(error => {
+  const readOrReport = (info: ResourceInfo, namespace: string): Promise<void> =>
+    read(info, namespace).catch(async error => {
       if (!isAppError(error) || query.signal.aborted) throw error
-      const reason = error.body.status === 403 ? 'Listing them is forbidden.' : error.message
+      const isForbidden = error.body.status === 403
+      const reason = isForbidden ? 'Listing them is forbidden.' : error.message
       fail(isNotInSnapshot(error.body) ? 'The snapshot does not include them.' : reason, info.resource)
-    }),
-  )
+      if (isForbidden && info.namespaced && namespace === '')
+        for (const name of await getAccessible()) await readOrReport(info, name)
+    })
+  await mapConcurrent(listed, 6, async info => {
+    for (const namespace of isScoped ? query.namespaces : ['']) await readOrReport(info, namespace)
+  })
   for (const { groupVersion, error } of failures)
     if (!routineKindPattern.test(groupVersion))
       fail(error.message, `kinds of ${groupVersion || 'the cluster'}`)
   const incomplete = [...namesByReason].map(
-    ([why, names]) => `Could not read all ${formatNameList(names.sort())}. ${why}`,
+    ([why, names]) => `Could not read all ${formatNameList([...new Set(names)].sort())}. ${why}`,
   )
   if (system !== null && !system.metadata.managedFields)
     incomplete.push('Objects have no managedFields. Export snapshots with --show-managed-fields.')

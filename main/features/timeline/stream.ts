@@ -26,7 +26,8 @@ const typeOrder = { replaced: -1, created: 0, updated: 1, deleted: 2 }
 
 /** Reads the cluster once, and again on each update. Recorded changes are added as they are found. */
 export function watchTimeline(view: LiveView, query: Query): StreamSource<unknown, ClusterTimeline> {
-  const { api, namespace, objects, runJob } = query
+  const { api, objects, runJob } = query
+  const namespaces = query.namespace ? [query.namespace] : (query.namespaces ?? [])
   const getEnd = (): number => query.until ?? query.getSnapshotTime(api.context) ?? toServerTime(query)
   let controller = new AbortController()
   let from = getEnd() - query.durationMs
@@ -36,7 +37,7 @@ export function watchTimeline(view: LiveView, query: Query): StreamSource<unknow
   const read = async ({ signal }: AbortController): Promise<void> => {
     from = Math.max(1, getEnd() - query.durationMs)
     readAt = query.clock.now()
-    const result = await readCluster(query, { from, namespace, signal }).catch(errorMessage)
+    const result = await readCluster(query, { from, namespaces, signal }).catch(errorMessage)
     if (signal.aborted) return
     cluster = typeof result === 'string' ? { changes: [], incomplete: [result] } : result
     isReading = false
@@ -49,7 +50,7 @@ export function watchTimeline(view: LiveView, query: Query): StreamSource<unknow
     isReading = true
   }
   const isSelected = ({ object, related = [] }: TimelineChange): boolean =>
-    (!namespace || object.namespace === namespace) &&
+    (namespaces.length === 0 || namespaces.includes(object.namespace)) &&
     [object, ...related].some(item => objects?.includes(keyOf(item)) ?? true)
   view.register({ close: restart })
   return view.start(async (): Promise<ClusterTimeline> => {

@@ -1,10 +1,13 @@
 import { type ReactNode, useMemo } from 'react'
+import { showDenial } from '#renderer/components/panels/denial.ts'
+import { Button } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './CauseNotice.module.css'
+import { useIsAdmissionHidden } from './forbiddenKinds.ts'
 
 interface LinkedMessageProps {
   readonly context: ContextId
@@ -40,8 +43,27 @@ export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMe
       position = end
     }
   }
+  const index = denials.findIndex(({ isWarning, attribution }) => !isWarning && !attribution.failure)
+  const denial = denials[index]
+  const { state, targets: [target] = [] } = causes?.[index] ?? {}
+  const needsExplanation = useIsAdmissionHidden(context) || state === 'unknown'
+  const explain = (): void => {
+    if (denial === undefined) return
+    const url = target && urlFor.cause(context, target)
+    showDenial({ context, text, url, denial: { ...denial, namespace: denial.namespace || params.namespace } })
+  }
   // Return a fragment, not an array: overly long text is truncated only in JSX children.
-  return <>{[...parts, text.slice(position)]}</>
+  return (
+    <>
+      {[...parts, text.slice(position)]}
+      {denial && needsExplanation && (
+        <>
+          {' '}
+          <Button onPress={explain}>Explain denial</Button>
+        </>
+      )}
+    </>
+  )
 }
 
 /** A policy denial message mentions the policy first and its binding second. */

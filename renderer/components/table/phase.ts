@@ -1,6 +1,7 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
 import { type AppErrorBody, assertNever, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourcePhase, SourceStatus, WatchFallback } from '#shared/ipc/index.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 
 interface Progress {
   readonly received: number
@@ -113,7 +114,9 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
   const createNotice = (error: AppErrorBody, tone: Tone, title: string): Notice => ({
     tone,
     title,
-    detail: ensurePeriod(error.message) + (hasStaleRows(status) ? ' These rows may be out of date.' : ''),
+    detail:
+      ensurePeriod(explainForbidden(error.message)) +
+      (hasStaleRows(status) ? ' These rows may be out of date.' : ''),
     causes: error.causes ?? [],
     readableNamespaces: status.phase === 'denied' ? status.readableNamespaces : [],
     sources: [source],

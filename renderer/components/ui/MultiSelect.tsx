@@ -1,4 +1,4 @@
-import { type ReactNode, useRef, useState } from 'react'
+import { type ReactElement, type ReactNode, useRef, useState } from 'react'
 import { ListBox, ListBoxItem } from 'react-aria-components'
 import { Button } from './Button.tsx'
 import { DropdownButton } from './buttons.tsx'
@@ -21,12 +21,14 @@ export interface MultiSelectProps {
   readonly note?: ReactNode
   /** Lets the user add a value that is not among the options. */
   readonly allowsCustomValue?: boolean
+  /** Replaces the button that shows the selection. */
+  readonly trigger?: ReactElement | undefined
 }
 
 /** A filterable multi-select. The button shows up to two selected values. */
 export function MultiSelect(props: MultiSelectProps) {
   const { label, selected, placeholder } = props
-  const trigger = (
+  const trigger = props.trigger ?? (
     <DropdownButton
       label={`${label}: ${selected.length === 0 ? placeholder : getSelectedLabels(props).join(', ')}`}
     >

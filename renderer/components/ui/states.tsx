@@ -1,6 +1,8 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
+import { listMissingPermissions } from '#shared/rbac/forbidden.ts'
 import { Button } from './Button.tsx'
 import { EmptyState, type EmptyStateProps } from './EmptyState.tsx'
+import { ForbiddenState } from './ForbiddenState.tsx'
 import { useDelay } from './useDelay.ts'
 
 interface ErrorStateProps extends Pick<EmptyStateProps, 'title' | 'tone' | 'actions'> {
@@ -10,6 +12,8 @@ interface ErrorStateProps extends Pick<EmptyStateProps, 'title' | 'tone' | 'acti
 
 export function ErrorState({ error, onRetry, ...props }: ErrorStateProps) {
   const actions = onRetry && <Button onPress={onRetry}>Retry</Button>
+  const permissions = listMissingPermissions([error.message])
+  if (permissions.length > 0) return <ForbiddenState permissions={permissions} actions={actions} {...props} />
   return <EmptyState tone="bad" detail={error.message} causes={error.causes} actions={actions} {...props} />
 }
 

@@ -1,9 +1,11 @@
 import type { ReactNode } from 'react'
-import { Age, Banner, EmptyState, useDelay } from '#renderer/components/ui/index.ts'
+import { Age, Banner, EmptyState, ForbiddenState, useDelay } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourceLoadState } from '#shared/kube/index.ts'
+import { explainForbidden, listMissingPermissions, parseForbidden } from '#shared/rbac/forbidden.ts'
 import type { ContextProps } from './props.ts'
 import { getSourceCaveats } from './sourceCaveats.ts'
 
@@ -81,11 +83,20 @@ export function SourceEmptyState({ sources, plural, emptyDetail, actions }: Sour
   const required = sources.filter(source => source.kind !== 'Namespace')
   if (required.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />
   const unreadable = required.filter(source => source.state === 'unreadable')
+  const messages = unreadable.map(source => source.error?.message ?? '')
+  if (unreadable.length > 0 && messages.every(message => parseForbidden(message) !== null))
+    return (
+      <ForbiddenState
+        title={`No permission to view ${plural}`}
+        permissions={listMissingPermissions(messages)}
+        alternative={<DenialHint sources={unreadable} />}
+      />
+    )
   if (unreadable.length > 0) {
     const detail = unreadable.every(source => isNotInSnapshot(source.error))
       ? `The snapshot includes no ${plural}. The cluster may still have some.`
       : `The cluster may still have active ${plural}.`
-    const causes = [...new Set(unreadable.map(source => source.error?.message ?? ''))]
+    const causes = [...new Set(messages.map(explainForbidden))]
     return <EmptyState tone="unknown" title={`Could not load ${plural}`} detail={detail} causes={causes} />
   }
   if (required.every(source => source.state === 'notServed')) {
@@ -97,4 +108,17 @@ export function SourceEmptyState({ sources, plural, emptyDetail, actions }: Sour
     )
   }
   return <EmptyState title={`No ${plural}`} detail={emptyDetail} actions={actions} />
+}
+
+/** Admission applies to a user who cannot read its configuration, and a dry run still shows the result. */
+function DenialHint({ sources }: Pick<SourceEmptyStateProps, 'sources'>): ReactNode {
+  const context = sources.find(({ kind }) => /AdmissionPolicy|WebhookConfiguration/.test(kind))?.error
+    ?.context
+  if (context === undefined) return 'The cluster may still have some.'
+  return (
+    <>
+      Policies and webhooks still apply to your requests. To see why a request is denied, paste its error into
+      the search field, or send a dry run from <a href={urlFor.trace(context)}>Trace</a>.
+    </>
+  )
 }

@@ -15,7 +15,7 @@ export interface EventFiltersProps {
   readonly onFilterChange: (filter: EventFilter) => void
 }
 
-/** Filters events by type, reason, kind, namespace and text. */
+/** Filters events by type, reason, kind and text. */
 export function EventFilters({ events, filter, onFilterChange }: EventFiltersProps) {
   const warningCount = events.types.find(({ value }) => value === 'Warning')?.groupCount ?? 0
   const isWarningsOnly = filter.types.length === 1 && filter.types[0] === 'Warning'
@@ -24,7 +24,6 @@ export function EventFilters({ events, filter, onFilterChange }: EventFiltersPro
     ['Type', 'types'],
     ['Reason', 'reasons'],
     ['Kind', 'kinds'],
-    ['Namespace', 'namespaces'],
   ] as const
   return (
     <div className={styles.toolbar} role="toolbar" aria-label="Events toolbar">

@@ -13,11 +13,12 @@ import { toLoadStates } from '#renderer/components/view/listCaveats.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
-import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
+import { useContextEntry, useSelectedNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { EventFilter, EventGroup, EventGroups } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { EventDetail } from './EventDetail.tsx'
 import { EventFilters, type EventFiltersProps, noFilter } from './EventFilters.tsx'
 
@@ -41,7 +42,8 @@ const wideLayoutWidth = 1150
 /** A live list of cluster events, with similar events grouped into one row. */
 export function EventsView({ context }: ContextProps) {
   const [filter, setFilter] = useState<EventFilter>(noFilter)
-  const { value, error } = useEventGroups(context, filter)
+  const namespaces = useSelectedNamespaces(context)
+  const { value, error } = useEventGroups(context, { ...filter, namespaces: [...namespaces] })
   if (value === null) {
     if (error !== null) return <EmptyState tone="bad" title="Could not load events" detail={error.message} />
     return <Loading title="Loading events…" />
@@ -114,7 +116,8 @@ function toRow(group: EventGroup): LocalRow {
 }
 
 function getEmptyState({ source, total }: EventGroups) {
-  if (total > 0) return { title: 'No events match the filter', detail: 'Change or clear the filter.' }
+  if (total > 0)
+    return { title: 'No events match the filter', detail: 'Change the filter or the selected namespaces.' }
   switch (source.state) {
     case 'loading':
       return { title: 'Loading events…' }
@@ -122,7 +125,7 @@ function getEmptyState({ source, total }: EventGroups) {
       return {
         tone: 'unknown' as const,
         title: isNotInSnapshot(source.error) ? 'The snapshot contains no events' : 'Could not list events',
-        detail: source.error?.message,
+        detail: source.error ? explainForbidden(source.error.message) : undefined,
       }
     case 'notServed':
       return { tone: 'unknown' as const, title: 'This cluster does not serve events' }

@@ -52,11 +52,13 @@ function SourceStatusChip({ sources }: { readonly sources: readonly OverviewSour
   }
   const loadingSources = sources.filter(({ state }) => state === 'loading')
   if (loadingSources.length > 0) return <Chip>{formatLoadProgress(loadingSources)}</Chip>
-  const partial = sources.find(({ state, error }) => state === 'live' && error !== null)
+  const partial = sources.find(
+    ({ state, error }) => state === 'live' && error !== null && error.kind !== 'denied',
+  )
   if (partial === undefined) return null
   return (
     <Chip tone="unknown" title={partial.error?.message}>
-      {partial.namespaces.length === 0 ? 'incomplete' : `data only for ${partial.namespaces.join(', ')}`}
+      incomplete
     </Chip>
   )
 }
@@ -81,8 +83,7 @@ export function UnavailableNotice({ source, plural }: UnavailableNoticeProps) {
   if (state === 'notServed') return <CardNote>{`This cluster does not serve ${plural}.`}</CardNote>
   if (state === 'loading') return <CardNote>{`Loading ${plural}…`}</CardNote>
   if (state !== 'unreadable') return null
-  const failure = error?.kind === 'denied' ? `No permission to list ${plural}.` : `Could not load ${plural}.`
-  const text = isNotInSnapshot(error) ? `The snapshot contains no ${plural}.` : failure
+  const text = isNotInSnapshot(error) ? `The snapshot contains no ${plural}.` : `Could not load ${plural}.`
   return <CardNote tone="unknown">{text}</CardNote>
 }
 

@@ -6,6 +6,7 @@ import { urlFor } from '#renderer/routing/index.ts'
 import { commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
 import type { ClusterCertificate, ControlPlane, TlsSecretCertificates } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Card, CardLink, CardNote } from './Card.tsx'
 import { getCertificateLabel, getExpiryTone, getWebhookCaCertificates } from './certificates.ts'
@@ -52,7 +53,9 @@ export function CertificatesCard({ context, certificates }: CertificatesCardProp
       {certificates.undecodable.length > 0 && (
         <CardNote tone="warning">{`No valid certificate in the CA bundle of ${certificates.undecodable.join(', ')}.`}</CardNote>
       )}
-      {secrets.error !== null && <CardNote tone="unknown">{secrets.error.message}</CardNote>}
+      {secrets.error !== null && (
+        <CardNote tone="unknown">{explainForbidden(secrets.error.message)}</CardNote>
+      )}
       {secrets.value !== null && <SecretsSummary result={secrets.value} />}
       <div className={styles.wrap}>
         {allCertificates.length > 0 && (

@@ -1,4 +1,6 @@
 import { memo, type ReactNode } from 'react'
+import { useIsAdmissionHidden } from '#renderer/components/problems/forbiddenKinds.ts'
+import { PlatformTeamButton } from '#renderer/components/problems/PlatformTeamButton.tsx'
 import { ProblemRow } from '#renderer/components/problems/ProblemRow.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { formatAddress, urlFor } from '#renderer/routing/index.ts'
@@ -17,6 +19,21 @@ const stateLabels: Readonly<Record<ClusterProblem['state'], string>> = {
   unknown: 'Unknown',
 }
 
+/** The codes of problems that are denied requests. */
+const denialCodes: readonly string[] = ['policy', 'webhook', 'podSecurity', 'quota', 'limitRange']
+
+/** Offered to a user who cannot read the rules. The link traces the object whose controller was denied. */
+function ReportButton({ context, problem }: CurrentProblemRowProps): ReactNode {
+  const { title, detail, affected } = problem
+  const ref = affected.find(object => object.ref !== null)?.ref
+  if (!useIsAdmissionHidden(context) || !ref) return null
+  const owners = affected.map(({ kind, namespace, name }) => `${kind} ${namespace && `${namespace}/`}${name}`)
+  const summary = { request: `sent by the controller of ${owners.join(', ')}`, rule: title, message: detail }
+  return (
+    <PlatformTeamButton context={context} summary={summary} url={urlFor.object(context, ref, 'admission')} />
+  )
+}
+
 /** A problem that the cluster has now, with links to its finding, recent changes and map. */
 export const CurrentProblemRow = memo(function CurrentProblemRow({
   context,
@@ -31,6 +48,7 @@ export const CurrentProblemRow = memo(function CurrentProblemRow({
       status={{ tone: healthTone(state) ?? 'unknown', label: stateLabels[state] }}
       actions={
         <>
+          {denialCodes.includes(problem.code) && <ReportButton context={context} problem={problem} />}
           {finding !== '' && <CardLink to={urlFor.findings(context, finding)}>Finding</CardLink>}
           <CardLink to={formatAddress({ view: 'timeline', context, since: '', problem: id })}>
             Changes

@@ -1,13 +1,12 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { Button, Chip, StatusIcon } from '#renderer/components/ui/index.ts'
+import { type Caveat, CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { getUnclampedRow } from '#renderer/platform/keys/rowKeys.ts'
 import { urlFor } from '#renderer/routing/index.ts'
-import { formatNameList } from '#shared/admission/model/format.ts'
-import { isNotInSnapshot } from '#shared/errors/index.ts'
-import type { ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
+import type { ClusterProblems } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Card, CardLink } from './Card.tsx'
 import { CurrentProblemRow } from './CurrentProblemRow.tsx'
@@ -16,22 +15,26 @@ import { ViolationsRow } from './ViolationsRow.tsx'
 
 interface ProblemsCardProps extends ContextProps {
   readonly report: ClusterProblems | null
-  /** The namespaces that the user's access is limited to. Empty if access is not limited. */
-  readonly namespaces: readonly string[]
+  readonly caveats: readonly Caveat[]
 }
 
 const initialRowCount = 10
 
 /** Lists the cluster's problems by root cause, most severe first. */
-export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps): ReactNode {
+export function ProblemsCard({ context, report, caveats }: ProblemsCardProps): ReactNode {
   const [showAll, setShowAll] = useState(false)
-  const { problems = [], total = 0, riskCount = 0, unreadable = [] } = report ?? {}
+  const { problems = [], total = 0, riskCount = 0 } = report ?? {}
   const visible = showAll ? problems : problems.slice(0, initialRowCount)
   return (
     <Card
       title="Problems"
       subtitle={total > 0 ? total.toLocaleString() : undefined}
-      status={total > 0 && !report?.complete && <Chip>checking…</Chip>}
+      status={
+        <>
+          {total > 0 && !report?.complete && <Chip>checking…</Chip>}
+          <CaveatChip caveats={caveats} />
+        </>
+      }
     >
       {total === 0 ? (
         <NoProblems report={report} />
@@ -65,7 +68,6 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
         </p>
       )}
       <ViolationsRow context={context} />
-      {unreadable.length > 0 && <UnreadableKinds unreadable={unreadable} namespaces={namespaces} />}
     </Card>
   )
 }
@@ -87,33 +89,5 @@ function NoProblems({ report }: { readonly report: ClusterProblems | null }): Re
       <StatusIcon tone={isFullyChecked ? 'good' : 'unknown'} />
       {isFullyChecked ? 'No problems found' : 'No problems in the objects that could be checked'}
     </p>
-  )
-}
-
-function UnreadableKinds({
-  unreadable,
-  namespaces,
-}: Pick<ProblemsCardProps, 'namespaces'> & { readonly unreadable: LoadStatus['unreadable'] }): ReactNode {
-  const groups = Map.groupBy(unreadable, ({ error }) =>
-    isNotInSnapshot(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
-  )
-  const getKindNames = (group: LoadStatus['unreadable']): readonly string[] => group.map(({ kind }) => kind)
-  // With namespace-limited access, Forbidden errors are expected, so list only other errors.
-  const listedKinds =
-    namespaces.length === 0 ? unreadable : unreadable.filter(({ error }) => error.kind !== 'denied')
-  return (
-    <details className={styles.gaps}>
-      <summary>
-        {namespaces.length > 0 && `Your access is limited to ${formatNameList(namespaces, 6)}. `}
-        {listedKinds.length > 0 && `Not fully checked: ${formatNameList(getKindNames(listedKinds), 4)}`}
-      </summary>
-      <ul>
-        {[...groups].map(([reason, group]) => (
-          <li key={reason}>
-            <strong>{reason.replace(/\.$/, '')}:</strong> {getKindNames(group).join(', ')}
-          </li>
-        ))}
-      </ul>
-    </details>
   )
 }

@@ -2,34 +2,38 @@ import { type ReactNode, useState } from 'react'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { renderBreaks } from '#renderer/components/forecast/Breaks.tsx'
 import { RowList } from '#renderer/components/forecast/layout.tsx'
-import { NotPredicted } from '#renderer/components/forecast/NotPredicted.tsx'
 import { Chip, useDelay } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
+import type { StreamState } from '#renderer/platform/live/index.ts'
+import { type Risks, selectByNamespaces } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { Card, CardNote } from './Card.tsx'
 
 interface RisksCardProps extends ContextProps {
-  readonly areProblemsLoaded: boolean
+  readonly state: StreamState<Risks>
+  readonly namespaces: readonly string[]
 }
 
 /** The problem list loads first, but one slow API must not hold back the risks forever. */
 const maxStartDelayMs = 10_000
 
-/** What fails at the next Pod replacement, deploy or outage. Hidden only if a full check finds nothing. */
-export function RisksCard({ context, areProblemsLoaded }: RisksCardProps): ReactNode {
+export function useRisks(context: ContextId, areProblemsLoaded: boolean): StreamState<Risks> {
   const [isStarted, setIsStarted] = useState(false)
   const isOverdue = useDelay(maxStartDelayMs)
   if (!isStarted && (areProblemsLoaded || isOverdue)) setIsStarted(true)
-  const { value, error } = useVisibleStream('forecast.risks', isStarted ? { context } : null)
-  const { risks = [], gaps = [], notPredicted = [], complete = false } = value ?? {}
+  return useVisibleStream('forecast.risks', isStarted ? { context } : null)
+}
+
+/** What fails at the next Pod replacement, deploy or outage. Hidden only if a full check finds nothing. */
+export function RisksCard({ context, state: { value, error }, namespaces }: RisksCardProps): ReactNode {
+  const { gaps = [], complete = false } = value ?? {}
+  const risks = selectByNamespaces(value?.risks ?? [], namespaces)
   if (error === null && complete && risks.length + gaps.length === 0) return null
   return (
     <Card
       title="At risk"
       subtitle={risks.length > 0 ? risks.length.toLocaleString() : undefined}
-      status={
-        error === null &&
-        (complete ? <NotPredicted gaps={gaps} notPredicted={notPredicted} /> : <Chip>checking…</Chip>)
-      }
+      status={error === null && !complete && <Chip>checking…</Chip>}
     >
       {error !== null && <CardNote tone="unknown">{`Could not check for risks: ${error.message}`}</CardNote>}
       {error === null && complete && risks.length === 0 && (

@@ -4,12 +4,11 @@ import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { Button, Chip, Select, TimeAgo } from '#renderer/components/ui/index.ts'
 import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { toAssumption, toGap } from '#renderer/components/view/CaveatScope.tsx'
-import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
-import { useIsViewActive, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
+import { useIsViewActive, useSelectedNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
 import { timelineLimits } from '#shared/ipc/index.ts'
 import { parseAge } from '#shared/kube/index.ts'
@@ -22,15 +21,16 @@ const problemToleranceMs = 60_000
 /** What changed in the cluster, or on the objects of one problem before it began. */
 export function TimelineView(props: ContextProps & Readonly<Record<'since' | 'problem', string>>): ReactNode {
   const { context } = props
-  const [namespace, setNamespace] = useState('')
   const [filter, setFilter] = useState('')
   const [refreshCount, setRefreshCount] = useState(0)
-  const { names } = useNamespaces([context])
+  const selected = useSelectedNamespaces(context)
   const problem = useProblems(context)?.problems.find(({ id }) => id === props.problem)
   const range = parseAge(props.since) ? props.since : problem ? '24h' : '1h'
   const objects = problem && [problem.responsibleObject, ...problem.chain, ...problem.affected].map(objectKey)
   const until = problem?.since ? problem.since + problemToleranceMs : undefined
-  const params = { context, durationMs: parseAge(range) ?? 0, namespace, refreshCount, objects, until }
+  // The cause of a problem can be outside the selected namespaces.
+  const scope = { namespace: '', namespaces: problem ? [] : [...selected] }
+  const params = { context, durationMs: parseAge(range) ?? 0, ...scope, refreshCount, objects, until }
   // Most sources are not live, so they are read again each time the tab is shown.
   const isActive = useIsViewActive()
   const { value, error } = useStream('timeline.changes', isActive ? params : null, {
@@ -45,13 +45,6 @@ export function TimelineView(props: ContextProps & Readonly<Record<'since' | 'pr
       <div className={styles.toolbar}>
         <TextFilter label="Filter changes" value={filter} onChange={setFilter} />
         <Select label="Last" value={range} options={options} onChange={id => show(id, props.problem)} />
-        <ChoiceFilter
-          label="Namespace"
-          choices={names}
-          value={namespace}
-          onChange={setNamespace}
-          allowsCustomValue
-        />
         <Button isPending={value?.isLoading === true} onPress={() => setRefreshCount(refreshCount + 1)}>
           Refresh
         </Button>

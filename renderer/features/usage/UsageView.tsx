@@ -9,9 +9,10 @@ import { getMetricsCaveats, StaleMetricsBanner } from '#renderer/components/view
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
-import { useContextEntry } from '#renderer/platform/live/index.ts'
+import { useContextEntry, useSelectedNamespaces } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ClusterUsage, OverviewSource } from '#shared/ipc/index.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import {
   allMetricColumns,
   namespaceColumns,
@@ -29,16 +30,28 @@ type Tab = 'nodes' | 'namespaces' | 'incomplete'
 /** Live requests, limits and usage by node and namespace. */
 export function UsageView({ context }: ContextProps) {
   const { value, error } = useVisibleStream('usage.cluster', { context })
-  if (value === null) {
+  const namespaces = useSelectedNamespaces(context)
+  const usage = useMemo(() => value && selectUsage(value, namespaces), [value, namespaces])
+  if (usage === null) {
     if (error !== null) return <EmptyState tone="bad" title="Could not load usage" detail={error.message} />
     return <Loading title="Loading usage…" />
   }
   return (
     <>
       {error !== null && <Banner tone="bad">{error.message} This data may be out of date.</Banner>}
-      <UsagePage context={context} usage={value} />
+      <UsagePage context={context} usage={usage} />
     </>
   )
+}
+
+/** Nodes and their totals always cover the whole cluster. */
+function selectUsage(usage: ClusterUsage, namespaces: readonly string[]): ClusterUsage {
+  if (namespaces.length === 0) return usage
+  return {
+    ...usage,
+    namespaces: usage.namespaces.filter(({ name }) => namespaces.includes(name)),
+    incomplete: usage.incomplete.filter(({ namespace }) => namespaces.includes(namespace)),
+  }
 }
 
 interface UsagePageProps extends ContextProps {
@@ -46,7 +59,9 @@ interface UsagePageProps extends ContextProps {
 }
 
 function UsagePage({ context, usage }: UsagePageProps) {
-  const [tab, setTab] = useState<Tab>('nodes')
+  const [chosenTab, setTab] = useState<Tab | null>(null)
+  const hasNoNodeAccess = usage.sources.some(({ kind, error }) => kind === 'Node' && error?.kind === 'denied')
+  const tab = chosenTab ?? (hasNoNodeAccess ? 'namespaces' : 'nodes')
   const contextLabel = useContextEntry(context)?.label ?? context
   const listCaveats = getListCaveats(usage.sources)
   const tabItems = (['nodes', 'namespaces', 'incomplete'] as const).map(id => ({
@@ -148,12 +163,22 @@ const tables = {
   },
 } as const
 
-function getEmptyState(tab: Tab, totalRows: number, { sources }: ClusterUsage) {
+function getEmptyState(tab: Tab, totalRows: number, { sources, omitted }: ClusterUsage) {
   if (totalRows > 0) return { title: 'No rows match the filter', detail: 'Change or clear the filter.' }
   const source = sources.find(({ kind }) => kind === (tab === 'nodes' ? 'Node' : 'Pod'))
   if (source?.state === 'loading') return { title: 'Loading…' }
   if (source?.state === 'unreadable')
-    return { title: 'Could not load this list', detail: source.error?.message, tone: 'unknown' as const }
+    return {
+      title: 'Could not load this list',
+      detail: explainForbidden(source.error?.message ?? ''),
+      tone: 'unknown' as const,
+    }
+  if (omitted[tab] > 0)
+    return {
+      title: 'No rows to show',
+      detail: 'The list is truncated, and may omit the selected namespaces.',
+      tone: 'unknown' as const,
+    }
   if (tab === 'incomplete') return getPodsEmptyState(source)
   return { title: tab === 'nodes' ? 'No nodes' : 'No namespace has Pods or a ResourceQuota' }
 }

@@ -1,4 +1,4 @@
-import type { Trace, Verdict } from '#shared/apiserver/request/types.ts'
+import type { PodDryRun, Trace, Verdict } from '#shared/apiserver/request/types.ts'
 import { findPossibleDenial } from './possibleDenial.ts'
 
 /**
@@ -9,11 +9,12 @@ export function findUnmodeledKind({ steps }: Pick<Trace, 'steps'>): string | nul
   return steps.find(step => step.isUnmodeled === true && step.certainty !== 'observed')?.kind ?? null
 }
 
-type PodOutcome = 'allowed' | 'denied' | 'mayBeDenied' | 'unknown'
+type PodOutcome = 'allowed' | 'denied' | 'mayBeDenied' | 'allowedForUser' | 'unknown'
 
 /** `mayBeDenied`: a step denies the Pod unless an earlier webhook changes it. */
 function getPodOutcome(podTrace: Trace): PodOutcome {
   if (podTrace.verdict === 'allowed' || podTrace.verdict === 'denied') return podTrace.verdict
+  if (podTrace.podDryRun?.status === null) return 'allowedForUser'
   return findPossibleDenial(podTrace) === null && podTrace.status === null ? 'unknown' : 'mayBeDenied'
 }
 
@@ -33,6 +34,10 @@ export function formatPodHeadline(kind: string, workloadVerdict: Verdict, podTra
       return isAllowed
         ? `The ${kind} is allowed, but its Pods may be denied`
         : `The result for the ${kind} is unknown, and its Pods may be denied`
+    case 'allowedForUser':
+      return isAllowed
+        ? `The ${kind} is allowed, and its Pod is allowed for ${podTrace.podDryRun?.sender}`
+        : `The result for the ${kind} is unknown, and its Pod is allowed for ${podTrace.podDryRun?.sender}`
     case 'unknown':
       return isAllowed
         ? `The ${kind} is allowed, but the result for its Pods is unknown`
@@ -44,6 +49,7 @@ export function formatPodHeadline(kind: string, workloadVerdict: Verdict, podTra
 export function explainPodOutcome(podTrace: Trace): string {
   if (podTrace.verdict === 'allowed') return ''
   if (podTrace.status !== null) return podTrace.status.message
+  if (podTrace.podDryRun !== undefined) return describePodDryRun(podTrace.podDryRun)
   const reachedSteps = podTrace.steps.filter(step => step.isNotReached !== true)
   const denials = reachedSteps.filter(step => step.outcome === 'denied')
   const denial = denials.find(step => step.certainty !== 'unknown') ?? denials[0]
@@ -62,4 +68,11 @@ export function explainPodOutcome(podTrace: Trace): string {
   ]
   if (names.length > 0) return `Depends on ${names.join(', ')}.`
   return podTrace.gaps[0]?.message ?? unresolvedSteps[0]?.reason ?? ''
+}
+
+/** The response to the dry run of a Pod, and who sent it. */
+export function describePodDryRun({ sender, controller, status }: PodDryRun): string {
+  const result = status === null ? 'allowed' : `denied (${status.code})`
+  const name = controller.slice(controller.lastIndexOf(':') + 1)
+  return `Dry run of the Pod, sent as ${sender}: ${result}. The ${name} creates the real Pods, and admission can treat it differently.`
 }

@@ -247,6 +247,16 @@ export interface StatusCause {
 
 export type Verdict = 'allowed' | 'denied' | 'unknown' | 'incomplete'
 
+/** A policy or webhook can treat users differently, so this response does not prove the controller's. */
+export interface PodDryRun {
+  /** The user who sent the dry run. */
+  readonly sender: string
+  /** The user who creates the real Pods. */
+  readonly controller: string
+  /** The error response. Null if the Pod was allowed. */
+  readonly status: TraceStatus | null
+}
+
 export interface Trace {
   readonly verdict: Verdict
   /** The error response. Null if the request is allowed or the response is unknown. */
@@ -269,6 +279,8 @@ export interface Trace {
   readonly dependencies: readonly Dependency[]
   /** For a workload that is not denied: the trace of the Pod that its controller would create. */
   readonly pods?: Trace
+  /** Set on a Pod's trace if its dry run could not be sent as the controller. */
+  readonly podDryRun?: PodDryRun
 }
 
 /** The response to assume for webhooks. */

@@ -26,6 +26,7 @@ import { type Comparison, type Outcome, observedCodes, toBreaks } from './outcom
 import { findUnrecoverable, listPodWebhookServices } from './recovery.ts'
 import { findBrokenRestarts } from './restarts.ts'
 import { blocksPods, findWorkloadRisks } from './risks.ts'
+import { isSelfContained, platformKinds } from './selfContained.ts'
 import { type Settlement, settle } from './settle.ts'
 import { describeStrayBackends, findFrozenServices } from './traffic.ts'
 import { isWidened } from './widenedWebhooks.ts'
@@ -43,7 +44,11 @@ export function* forecastChange(
   const oldFailures = yield* before.findFailures()
   const failures = yield* after.findFailures()
   const links = yield* compareLinks(settlement)
+  const isContained = isSelfContained(settlement)
+  const earlierGaps = new Set(context.gaps)
   const workloads = yield* compareWorkloads(settlement)
+  // What is unknown about an unchanged next Pod is equally unknown before the change.
+  if (isContained) for (const gap of context.gaps) if (!earlierGaps.has(gap)) context.gaps.delete(gap)
   const finalizers = Object.groupBy(findOrphanedFinalizers(settlement), ({ resource }) =>
     isDeleted(after, resource) ? 'now' : 'later',
   )
@@ -92,6 +97,7 @@ export function* forecastChange(
     notes: context.notes,
     notPredicted: listNotPredicted(settlement),
     gaps: [...describeStrayBackends(settlement), ...context.gaps],
+    ...(isContained && { unneededKinds: platformKinds }),
   }
 }
 

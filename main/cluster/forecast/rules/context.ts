@@ -16,7 +16,11 @@ export interface ForecastInput {
 }
 
 /** A result, with what could not be checked apart from the read errors that the model reports. */
-export type WithGaps<Value> = Value & { readonly gaps: readonly string[] }
+export type WithGaps<Value> = Value & {
+  readonly gaps: readonly string[]
+  /** Kinds that were read, but cannot affect the result. It is no gap if they are forbidden. */
+  readonly unneededKinds?: ReadonlySet<string>
+}
 
 export const webhookResponses = 'webhook responses'
 export const notPredicted: readonly string[] = [

@@ -5,6 +5,7 @@ import type { Denial } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import {
   at,
+  getListError,
   itemsOf,
   type KubeObject,
   listAt,
@@ -96,12 +97,12 @@ export function findPodSecurityCause(denial: Denial, sources: Sources): DenialCa
       const key = `pod-security.kubernetes.io/${mode}`
       return `${textAt(labels, key)}:${textAt(labels, `${key}-version`) || 'latest'}` === level
     })
-  const namespaces = sources.readKind('', 'Namespace', { format: 'metadata' })
+  const namespaces = sources.readKind('', 'Namespace', { format: 'metadata', allowPartial: true })
   const description = denial.namespace
     ? `Namespace ${denial.namespace}`
     : `Namespace with Pod Security ${level}`
-  // A user who cannot list namespaces can often still read their own.
-  if (namespaces.state === 'unreadable' && denial.namespace !== '')
+  // The error names the namespace, so the other namespaces do not matter.
+  if (getListError(namespaces) !== null && denial.namespace !== '')
     return toLookupResult(description, [], [toTarget(denial.namespace)])
   const targets = itemsOf(namespaces)
     .filter(namespace =>

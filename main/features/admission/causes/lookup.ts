@@ -1,6 +1,8 @@
+import { cutAtNextError } from '#shared/admission/trace/denialSummary.ts'
 import type { Denial } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import { getListError, type ObjectListState, type ObjectRef } from '#shared/kube/index.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { truncate } from '#shared/text/index.ts'
 
 const maxTargets = 20
@@ -26,6 +28,12 @@ export function toLookupResult(
       ...(listError && { gap: listError.message }),
     }
   }
+  if (listError?.kind === 'denied')
+    return {
+      state: 'unknown',
+      targets,
+      note: `Could not look up ${description}: the list is forbidden. ${explainForbidden(listError.message)}`,
+    }
   if (listError)
     return { state: 'unknown', targets, note: `Could not look up ${description}: ${listError.message}` }
   if (lists.some(list => list.state === 'known' && list.staleSince !== null))
@@ -45,10 +53,7 @@ export function toObjectTarget(
 
 /** The start of a denial's message, without the next error's prefix. */
 export function getShortMessage({ message }: Denial): string {
-  const [firstMessage = ''] = message.split(
-    / ?(?:Error from server|Error: |Warning: |The \w+ "[^"]*" is invalid)/,
-  )
-  return truncate(firstMessage, 240)
+  return truncate(cutAtNextError(message), 240)
 }
 
 export function joinDetails(...parts: readonly string[]): string {

@@ -108,7 +108,7 @@ function impersonationHeaders({
   }
 }
 
-function isImpersonationForbidden({ status, message }: AppErrorBody): boolean {
+export function isImpersonationForbidden({ status, message }: AppErrorBody): boolean {
   // With constrained impersonation, the verb is for example impersonate-on:serviceaccount:create.
   return status === 403 && /cannot impersonate\S* resource/.test(message)
 }

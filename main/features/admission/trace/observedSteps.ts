@@ -5,6 +5,8 @@ import {
   formatAttribution,
   matchesAttribution,
 } from '#shared/admission/trace/attribution.ts'
+import { summarizeDenial } from '#shared/admission/trace/denialSummary.ts'
+import { findDenials } from '#shared/admission/trace/denials.ts'
 import { findUnknownMutators } from '#shared/admission/trace/possibleDenial.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunResponse } from './dryRun.ts'
@@ -53,7 +55,11 @@ export function applyDeniedResult(
       ? deniedIndex
       : trace.steps.findIndex(step => matchesAttribution(step, source) && canDeny(step))
   const candidate = trace.steps[candidateIndex]
-  if (candidate === undefined) return [...trace.steps, createDenialStep(source, status)]
+  if (candidate === undefined) {
+    const step = createDenialStep(source, status)
+    // The message is the only explanation of a rule that could not be loaded.
+    return [...trace.steps, trace.gaps.length > 0 ? { ...step, reason: getRuleMessage(message) } : step]
+  }
   const wasPredictedValid = code === 422 && candidate.phase === 'schema' && candidate.outcome === 'passed'
   const possibleMutators = wasPredictedValid ? findUnknownMutators(trace.steps.slice(0, candidateIndex)) : []
   const hint =
@@ -86,6 +92,11 @@ export function applyTimeout(
   const step = createDenialStep({ phase: 'builtIn', kind: 'Timeout', name: '' }, status)
   const cause = `The request timed out. These webhooks can delay it, even with failurePolicy Ignore: ${calledWebhooks.join(', ')}.`
   return { ...trace, verdict: 'denied', status, steps: [...trace.steps, { ...step, reason: cause }] }
+}
+
+function getRuleMessage(text: string): string {
+  const [denial] = findDenials(text)
+  return (denial && summarizeDenial(denial, text).message) || text
 }
 
 function getDenialReason({ outcome, isNotReached, reason }: TraceStep, message: string): string {

@@ -3,14 +3,15 @@ import type { SnapshotChecks, Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { maskSecretsIn } from '#main/platform/secrets/index.ts'
-import { createPodRequest, getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
-import type { Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
+import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
+import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
-import { AppError, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
+import { AppError, appError } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
-import type { ContextId, JsonObject, KubeObject } from '#shared/kube/index.ts'
+import type { ContextId, KubeObject } from '#shared/kube/index.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import { type DryRunResponse, dryRun } from './dryRun.ts'
+import { dryRunPod } from './dryRunPod.ts'
 import type { ManifestError } from './manifest.ts'
 import { maskTrace } from './mask.ts'
 import { type DryRunComparison, mergeDryRun } from './mergeDryRun.ts'
@@ -160,7 +161,7 @@ async function traceWorkloadPod(
   const { state, secrets } = await runOnce(call, podQuery, { dryRun: false, isPodOnly: true }, caller)
   const { trace, differences, check } = await dryRunPod(
     call.api,
-    { object, namespace },
+    { object, namespace, user: query.user, sender: request.user.username },
     requireTrace(state).trace,
     call.signal,
   )
@@ -225,35 +226,4 @@ export async function waitForResult(
   if (signal.aborted) throw appError('cancelled', 'The trace was canceled.')
   const message = `Timed out after ${loadTimeoutMs / 1000} s while loading data for the trace (pending requests: ${state.total - state.done}).`
   throw appError('unreachable', message)
-}
-
-/** Errors that make the dry run inconclusive, such as an existing Pod or a missing controller role. */
-const inconclusivePattern = /already exists|cannot create resource "pods"|does not support dry run/
-
-/**
- * Confirms the predicted trace of a workload's Pod with a dry run as the controller. Keeps the prediction if
- * that is not possible, for example because the user may not impersonate the controller.
- */
-async function dryRunPod(
-  api: ApiClient,
-  workload: { readonly object: JsonObject | null; readonly namespace: string },
-  predicted: Trace,
-  signal: AbortSignal,
-): Promise<DryRunComparison> {
-  const request = createPodRequest(workload.object, workload.namespace)
-  const unchecked: DryRunComparison = { trace: predicted, differences: [], check: 'unchecked' }
-  if (request === null) return unchecked
-  const markUnconfirmed = (reason: string): DryRunComparison => {
-    const note = `The Pod's result is a prediction, because its dry run failed: ${reason}`
-    return { ...unchecked, trace: { ...predicted, assumptions: [note, ...predicted.assumptions] } }
-  }
-  try {
-    const response = await dryRun(api, request, { username: request.user.username, groups: [] }, signal)
-    return inconclusivePattern.test(response.message)
-      ? markUnconfirmed(response.message)
-      : mergeDryRun(predicted, response)
-  } catch (error) {
-    if (!isAppError(error) || isCanceled(error)) throw error
-    return markUnconfirmed(error.body.message)
-  }
 }

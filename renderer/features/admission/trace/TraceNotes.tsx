@@ -1,7 +1,8 @@
+import type { Caveat } from '#renderer/components/view/CaveatChip.tsx'
+import { getErrorCaveats } from '#renderer/components/view/errorCaveats.ts'
 import { requestDeadlineSeconds } from '#shared/admission/inventory/chains.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { formatGaps } from '../gaps.ts'
 import { Collapsible } from './Collapsible.tsx'
 import styles from './StepList.module.css'
 import { getStepState } from './steps.ts'
@@ -17,10 +18,8 @@ export function TraceNotes({ trace, differences }: TraceNotesProps) {
   const annotations = Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`)
   const notes: readonly (readonly [noun: string, lines: readonly string[]])[] = [
     ['dry run difference', differences],
-    ['loading error', formatGaps(trace.gaps)],
     ['warning header', trace.warnings],
     ['audit annotation', annotations],
-    ['assumption', [...trace.assumptions, describeMaxDelay(trace.steps)].filter(line => line !== '')],
   ]
   return notes.map(
     ([noun, lines]) =>
@@ -34,6 +33,16 @@ export function TraceNotes({ trace, differences }: TraceNotesProps) {
         </Collapsible>
       ),
   )
+}
+
+/** What could not be loaded for a request and its Pod, and what their traces assume. */
+export function getTraceCaveats(trace: Trace): readonly Caveat[] {
+  const traces = trace.pods === undefined ? [trace] : [trace, trace.pods]
+  const assumptions = traces.flatMap(item => [...item.assumptions, describeMaxDelay(item.steps)])
+  return [
+    ...getErrorCaveats(traces.flatMap(({ gaps }) => gaps.map(({ message }) => message))),
+    ...assumptions.flatMap((text): Caveat[] => (text === '' ? [] : [{ type: 'assumption', text }])),
+  ]
 }
 
 /** How long the matching webhooks can delay the request. Empty if none is called. */

@@ -1,14 +1,18 @@
 import { Fragment } from 'react'
 import { showRollout } from '#renderer/components/panels/rollout.ts'
+import { useIsAdmissionHidden } from '#renderer/components/problems/forbiddenKinds.ts'
 import { Button, StatusIcon } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { formatOriginType, getStepCause } from '#shared/admission/trace/children.ts'
+import { describePodDryRun } from '#shared/admission/trace/headline.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { formatGaps } from '../gaps.ts'
 import { toTraceSubject } from '../rollout/traceSubject.ts'
 import { formatWebhookCalls } from './dryRunSummary.ts'
 import { StepName } from './StepName.tsx'
 import { isPolicyOrWebhook, oneLineReason } from './steps.ts'
 import type { StepUrlOptions } from './stepTarget.ts'
+import { getTraceCaveats } from './TraceNotes.tsx'
+import { TraceReportButton } from './TraceReportButton.tsx'
 import type { RequestState } from './useTraceRequest.ts'
 import styles from './VerdictBanner.module.css'
 import { formatDryRunResult, type Verdict } from './verdict.ts'
@@ -26,7 +30,10 @@ const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
   const { cause, dependencies, source: sourceTrace } = verdict
   const caveats = getCaveats(request, sourceTrace)
-  const tone = verdict.tone === 'good' && caveats.length > 0 ? 'unknown' : verdict.tone
+  const isUncertain = caveats.length + sourceTrace.gaps.length > 0
+  const tone = verdict.tone === 'good' && isUncertain ? 'unknown' : verdict.tone
+  const isAdmissionHidden = useIsAdmissionHidden(links.context)
+  const podDryRun = request.trace?.pods?.podDryRun
   const isNeutral = request.isKindOnly && tone === 'unknown' && sourceTrace.gaps.length === 0
   const { result, predicted, error } = request.dryRun
   const assumption = request.state.lastTrace?.request.assumeWebhooks ?? 'unknown'
@@ -49,11 +56,6 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
         {verdict.headline}
       </h2>
       {cause !== undefined && <Cause step={cause} links={links} />}
-      {subject && (
-        <p>
-          <Button onPress={addException}>Add exception…</Button>
-        </p>
-      )}
       {cause === undefined && message !== undefined && <p className={styles.cause}>{message}</p>}
       {dependencyNames.length > 0 && (
         <p className="note-text">
@@ -67,6 +69,7 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
         <p className="note-text">{`Assumes that webhooks ${assumption} the request.`}</p>
       )}
       {result !== null && <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict)}</p>}
+      {podDryRun && <p className="note-text">{describePodDryRun(podDryRun)}</p>}
       {result?.webhookCalls?.check === 'same' && (
         <p className="note-text">{formatWebhookCalls(result.webhookCalls)}</p>
       )}
@@ -76,6 +79,14 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
           {caveat}
         </p>
       ))}
+      <div className="wrapping-row">
+        {isAdmissionHidden ? (
+          <TraceReportButton context={links.context} request={request} trace={sourceTrace} />
+        ) : (
+          subject && <Button onPress={addException}>Add exception…</Button>
+        )}
+        <CaveatChip caveats={getTraceCaveats(request.trace ?? sourceTrace)} />
+      </div>
     </div>
   )
 }
@@ -100,14 +111,13 @@ function Cause({ step: parentStep, links, isPodCause = false }: CauseProps) {
 
 function getCaveats({ state, dryRun, trace }: RequestState, sourceTrace: Trace): readonly string[] {
   const { staleSince, dependencies: pendingLookups = [] } = state.lastTrace?.trace ?? {}
-  const gaps = formatGaps(sourceTrace.gaps)
   const isPodPredicted =
     dryRun.result !== null &&
     sourceTrace !== trace &&
+    sourceTrace.podDryRun === undefined &&
     sourceTrace.steps.every(step => step.certainty !== 'observed' || step.isDirectCall)
   const calls = dryRun.result?.webhookCalls
   return [
-    gaps.length > 0 && `Could not load: ${gaps.join('; ')}`,
     staleSince !== undefined && `Connection lost. Showing data from ${timeFormat.format(staleSince)}.`,
     (pendingLookups.length > 0 || state.view?.state === 'loading') && 'Loading…',
     state.error !== null && `${state.error.message} The trace may be outdated.`,

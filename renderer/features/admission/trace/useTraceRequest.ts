@@ -1,4 +1,4 @@
-import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
+import { useContextEntry, useDiscovery, useSelectedNamespaces } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
@@ -21,7 +21,8 @@ export interface RequestState {
 /** The live trace of a request, and its dry run. */
 export function useTraceRequest(context: ContextId, query: AdmissionQuery): RequestState {
   const discovery = useDiscovery(context)
-  const defaultNamespace = useContextEntry(context)?.namespace || 'default'
+  const [selected] = useSelectedNamespaces(context)
+  const defaultNamespace = useContextEntry(context)?.namespace || selected || 'default'
   const resolved = resolveRequest(query, { discovery, defaultNamespace })
   const request = resolved.type === 'complete' ? resolved.request : null
   const state = useTrace(context, request)

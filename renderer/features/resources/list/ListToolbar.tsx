@@ -18,28 +18,20 @@ import { ContextsSelect } from './ContextsSelect.tsx'
 import { CopyMenu } from './CopyMenu.tsx'
 import { getFilterHint } from './filterHint.ts'
 import type { ListModel } from './listModel.ts'
-import { NamespaceSelect } from './NamespaceSelect.tsx'
 import styles from './ResourceList.module.css'
 import { SelectorFields } from './SelectorFields.tsx'
 import { saveColumnPreferences } from './useColumnPreferences.ts'
 import { type ListUsage, usageColumns } from './useListUsage.ts'
 
-/** The list's context, namespace, filter, selector, column and copy controls. */
+/** The list's context, filter, selector, column and copy controls. */
 export function ListToolbar(props: ListModel) {
-  const { context, kind, plural, query, snapshot, selected, onChange } = props
+  const { context, plural, query, snapshot, selected, onChange } = props
   const [showSelectors, setShowSelectors] = useState(false)
   const hasSelectors = showSelectors || query.labelSelector !== '' || query.fieldSelector !== ''
   const hint = getFilterHint(query.filter, snapshot.columns)
   return (
     <div className={styles.toolbar} role="toolbar" aria-label={`${plural} toolbar`}>
       <ContextsSelect primary={context} merged={query.merged} onChange={merged => onChange({ merged })} />
-      {kind?.namespaced !== false && (
-        <NamespaceSelect
-          contexts={[context, ...query.merged]}
-          selected={query.namespaces}
-          onChange={namespaces => onChange({ namespaces })}
-        />
-      )}
       <div className={styles.filter}>
         <FilterField
           label={`Filter ${plural}`}

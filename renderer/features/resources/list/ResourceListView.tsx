@@ -9,6 +9,7 @@ import {
   type VirtualTableProps,
 } from '#renderer/components/table/index.ts'
 import { SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
+import { selectNamespaces } from '#renderer/components/view/NamespaceSelect.tsx'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useRowHeight } from '#renderer/platform/live/index.ts'
@@ -60,6 +61,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
     (patch: Partial<ListQuery>) => {
       const url = urlFor.list(context, resource, { ...query, ...patch })
       rememberUserFilters(url, patch)
+      if (patch.namespaces) selectNamespaces(context, patch.namespaces, false)
       navigate(url, { replace: true })
     },
     [context, resource, query],

@@ -1,0 +1,21 @@
+import { formatPermissions, parseForbidden } from '#shared/rbac/forbidden.ts'
+import { oneLine } from './terminal.ts'
+
+/** An authorization error without other information, except for the kind that was read. */
+const bareErrorPattern = /^(?:[\w ]+: )?\S+ (?:"[^"]*" )?is forbidden: User /
+
+/** Authorization errors become one line with the permissions to ask for. */
+export function foldForbidden(messages: readonly string[]): readonly string[] {
+  const parse = (message: string) => (bareErrorPattern.test(message) ? parseForbidden(message) : null)
+  const permissions = messages.flatMap(message => parse(message) ?? [])
+  if (permissions.length === 0) return messages
+  return [
+    ...messages.filter(message => parse(message) === null),
+    `Some reads are forbidden. Ask your platform team for permission to ${formatPermissions(permissions).join('; ')}.`,
+  ]
+}
+
+/** Prints why a result is incomplete on standard error. */
+export function printIncomplete(messages: Iterable<string>): void {
+  for (const message of foldForbidden([...messages])) console.error(`incomplete: ${oneLine(message)}`)
+}
