@@ -16,6 +16,8 @@ export interface DenialSummary {
 
 const maxMessageLength = 2000
 const nextErrorPattern = / ?(?:Error from server|Error: |Warning: |The \w+ "[^"]*" is invalid)/
+/** A shell prompt that was pasted with the error, and everything after it. */
+const promptPattern = / (?:[\w.-]{1,64}@[\w.-]{1,253}[: ][~/]|PS [A-Z]:\\).*/
 const objectPattern = /\b([a-z][a-z\d.-]{0,316}) "([\w.:-]{1,253})" is (?:forbidden|invalid)/g
 /** Paths in a home folder, which a pasted shell prompt or command can contain. */
 const localPathPattern = /(?:~|\/home|\/Users|\/root)\/[^\s"']*|\b[A-Z]:\\[^\s"']*/g
@@ -42,7 +44,10 @@ export function summarizeDenial(denial: Denial, text: string): DenialSummary {
       .filter(Boolean)
       .join(' '),
     rule: describeRule(denial),
-    message: truncate(cutAtNextError(maskQuotedSecrets(message)).trim(), maxMessageLength),
+    message: truncate(
+      cutAtNextError(maskQuotedSecrets(message)).replace(promptPattern, '').trim(),
+      maxMessageLength,
+    ),
   }
 }
 

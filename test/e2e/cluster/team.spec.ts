@@ -93,7 +93,7 @@ test('explains a denied deploy, and copies it for the platform team', async ({
   openOverview,
 }) => {
   await openOverview()
-  const localData = /127\.0\.0\.1|kubeconfig|token|\/home|%2F/
+  const localData = /127\.0\.0\.1|kubeconfig|token|\/home|laptop|\/c\/%2F/
   let link = ''
 
   await test.step('from the problem, in one action', async () => {
@@ -186,14 +186,14 @@ test('no view answers with a raw Forbidden error', async ({ page, openOverview }
     await expect(async () => {
       const previous = text
       // Ages and log lines keep changing.
-      text = (await activeView(page).innerText()).replace(/\d+/g, '0')
+      text = (await activeView(page).ariaSnapshot()).replace(/\d+/g, '0')
       expect(text).not.toMatch(/^$|(Load|Check|Comput|Evaluat)ing\b.{0,60}…/i)
       expect(text).toBe(previous)
     }, name).toPass({ intervals: [250], timeout: 60_000 })
     if (process.env.SHOTS)
       await page.screenshot({ path: `${process.env.SHOTS}/${name.replace(/\W+/g, '-')}.png` }) // TMP
     rawErrors.push(
-      ...(text.match(/.*(is forbidden: User|cannot \w+ (resource|path) ").*/g) ?? []).map(
+      ...(text.match(/.*(is forbidden: User|cannot \w+ (resource|path) ).*/g) ?? []).map(
         line => `${name}: ${line}`,
       ),
     )
@@ -202,10 +202,10 @@ test('no view answers with a raw Forbidden error', async ({ page, openOverview }
     for (const path of paths[id] ?? [route.path]) {
       await goTo(page, path)
       await check(path)
-      const tabs = activeView(page).getByRole('tablist').first().getByRole('tab', { selected: false })
-      for (const name of await tabs.evaluateAll(elements => elements.map(tab => tab.dataset.key ?? ''))) {
-        await activeView(page).locator(`[role=tab][data-key="${name}"]`).first().click()
-        await check(`${path} ${name}`)
+      const tabs = activeView(page).getByRole('tablist').first().getByRole('tab')
+      for (const tab of (await tabs.all()).slice(1)) {
+        await tab.click()
+        await check(`${path} ${await tab.textContent()}`)
       }
     }
   expect(rawErrors).toEqual([])
