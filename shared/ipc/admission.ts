@@ -7,6 +7,7 @@ import type { KnownFunction } from '#shared/cel/kubernetes/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PolicyComparison } from '#shared/policy/audit/comparisonVerdict.ts'
 import type { AuditGroup, AuditTotals, EngineAudit } from '#shared/policy/audit/types.ts'
+import type { ParameterObject } from '#shared/policy/catalog/parameterValues.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import type { EvaluatedExpression } from '#shared/policy/playground/index.ts'
@@ -120,6 +121,8 @@ export interface WebhookCallReport {
 
 export type { FindingsView }
 
+export type PolicyParameters = readonly ParameterObject[]
+
 /** Options for auditing a cluster's existing objects. */
 const auditRequest = z.strictObject({
   context: contextId,
@@ -136,6 +139,10 @@ const auditRequest = z.strictObject({
   namespaces: z.array(z.string().max(253)).max(2000).optional(),
   /** Keeps the results out of the views that show the context's latest audit. */
   isPrivate: z.literal(true).optional(),
+  /** The user did not start the audit. It lists no Secrets, and stops if the cluster is large. */
+  isBackground: z.literal(true).optional(),
+  /** Also checks Pods and workloads against the Pod Security labels of their namespaces. */
+  includesPodSecurity: z.literal(true).optional(),
 })
 
 export type AuditRequest = z.infer<typeof auditRequest>
@@ -169,6 +176,8 @@ export interface AuditView {
   /** Errors that make the result incomplete, such as unreadable kinds. */
   readonly gaps: readonly AppErrorBody[]
   readonly assumptions: readonly string[]
+  /** True if a policy matches Secrets, which a background audit does not list. */
+  readonly skipsSecrets?: true
 }
 
 export interface AuditFile {
@@ -206,6 +215,11 @@ const consentFields = { readSecrets: z.literal(true).optional(), probeServers: z
 export const admission = {
   /** Streams a context's policies with their bindings, parameters and scope. */
   'admission.policies': stateStream<PolicyInventory>()(z.strictObject({ context: contextId }), noParams),
+  /** Streams the values of one Kubernetes policy's parameter objects. `admission.catalog` says which are missing. */
+  'admission.parameters': stateStream<PolicyParameters>()(
+    z.strictObject({ context: contextId, policy: z.string().max(400) }),
+    noParams,
+  ),
   /** Streams Kubernetes, Kyverno and Gatekeeper policies in a common format. */
   'admission.catalog': stateStream<PolicyCatalog>()(z.strictObject({ context: contextId }), noParams),
   /** Streams webhooks and their backends, in call order. */

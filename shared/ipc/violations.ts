@@ -67,6 +67,10 @@ export interface ViolationCount {
   /** Empty for a cluster-scoped policy. */
   readonly namespace: string
   readonly binding?: string
+  /** The namespace of the objects. Set only in the summary of one policy. */
+  readonly objectNamespace?: string
+  /** `count`, split by effect. */
+  readonly byEffect: Readonly<Partial<Record<AuditEffect, number>>>
   /** The number of violations, counting each top-level owner once. */
   readonly count: number
   /** The number of violations reported by the cluster, excluding audit results. */
@@ -117,7 +121,11 @@ export type ViolationQuery = z.infer<typeof querySchema>
 export const violations = {
   /** A window of the results from the audit, PolicyReports and constraint status. */
   'violations.view': stateStream<ViolationsView>()(scopeSchema.extend({ query: querySchema }), querySchema),
-  'violations.summary': stateStream<ViolationSummary>()(z.strictObject({ context: contextId }), noParams),
+  /** Counts by policy and binding. With `policies`, also by Kyverno rule and by the objects' namespace. */
+  'violations.summary': stateStream<ViolationSummary>()(
+    scopeSchema.pick({ context: true, run: true, policies: true, policyKind: true }),
+    noParams,
+  ),
   /** The filtered results of an open view as CSV. */
   'violations.export': method<string>()(z.strictObject({ id: nameSchema })),
   'violations.save': method<{ readonly path: string }>()(

@@ -4,6 +4,7 @@ export { nearestName } from './nearestName.ts'
 export { pluralize } from './pluralize.ts'
 export { quoteGo, shortEscapes } from './quoteGo.ts'
 export {
+  capitalize,
   cutText,
   decodeUrlPart,
   decodeUtf8,

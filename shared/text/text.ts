@@ -59,3 +59,7 @@ export function hashText(text: string): string {
   }
   return [first, second].map(hash => (hash >>> 0).toString(16).padStart(8, '0')).join('')
 }
+
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}

@@ -38,6 +38,7 @@ import { createSnapshotChecks } from './createSnapshotChecks.ts'
 import { openFindings } from './findings/index.ts'
 import { ObservedCalls } from './health/calls.ts'
 import type { OpenPortForward } from './health/certificateProber.ts'
+import { readPolicyParameters } from './parameters.ts'
 import { readPolicies } from './policies.ts'
 import { traceStalledRequest } from './stalledRequests.ts'
 import { AdmissionWorker } from './trace/admissionWorker.ts'
@@ -127,6 +128,8 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       return traces.dryRun(api, { ...query, assumeWebhooks: 'unknown' }, signal, caller)
     },
     'admission.policies': ({ context }, notify) => startView(context, notify, readPolicies),
+    'admission.parameters': ({ context, policy }, notify) =>
+      startView(context, notify, sources => readPolicyParameters(sources, policy)),
     'admission.catalog': ({ context }, notify) => {
       const liveView = createView(context, notify)
       let stream: ReturnType<typeof watchFindings> | undefined

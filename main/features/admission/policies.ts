@@ -8,7 +8,7 @@ import type { ParamLookup } from '#shared/admission/model/params.ts'
 import { formatSelectorQuery } from '#shared/admission/model/selectors.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
 
-const group = 'admissionregistration.k8s.io'
+export const admissionGroup = 'admissionregistration.k8s.io'
 
 export const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
 export const bindingKinds = policyKinds.map(kind => `${kind}Binding`)
@@ -25,26 +25,30 @@ export function readPolicies(sources: Sources): PolicyInventory {
 export function readPolicySnapshot(sources: Sources): PolicySnapshot {
   return {
     policies: {
-      validating: sources.readKind(group, 'ValidatingAdmissionPolicy'),
-      mutating: sources.readKind(group, 'MutatingAdmissionPolicy'),
+      validating: sources.readKind(admissionGroup, 'ValidatingAdmissionPolicy'),
+      mutating: sources.readKind(admissionGroup, 'MutatingAdmissionPolicy'),
     },
     bindings: {
-      validating: sources.readKind(group, 'ValidatingAdmissionPolicyBinding'),
-      mutating: sources.readKind(group, 'MutatingAdmissionPolicyBinding'),
+      validating: sources.readKind(admissionGroup, 'ValidatingAdmissionPolicyBinding'),
+      mutating: sources.readKind(admissionGroup, 'MutatingAdmissionPolicyBinding'),
     },
     namespaces: sources.readKind('', 'Namespace', { format: 'metadata' }),
     servedApis: sources.servedApis,
-    parameters: lookup => readParameters(sources, lookup),
+    // Metadata is enough to check that a parameter exists, and avoids reading Secret values.
+    parameters: lookup => readParameters(sources, lookup, 'metadata'),
   }
 }
 
-// Metadata is enough to check that a parameter exists, and avoids reading Secret values.
-function readParameters(sources: Sources, lookup: ParamLookup): ObjectListState {
+export function readParameters(
+  sources: Sources,
+  lookup: ParamLookup,
+  format: 'metadata' | 'object',
+): ObjectListState {
   return sources.read({
     info: lookup.resource,
     namespace: lookup.namespace,
     labelSelector: lookup.selector === null ? '' : (formatSelectorQuery(lookup.selector) ?? ''),
     fieldSelector: lookup.name === '' ? '' : `metadata.name=${lookup.name}`,
-    format: 'metadata',
+    ...(format === 'metadata' && { format }),
   })
 }

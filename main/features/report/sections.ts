@@ -78,7 +78,7 @@ function describeCoverage(policy: CatalogPolicy, { namespaces }: PolicyCatalog):
   const parts = [...groups].map(([state, members]) => {
     const names = members.map(({ name }) => name)
     // A namespace without this level's label can have another level, or the cluster's default.
-    const label = policy.engine === 'Pod Security' && state === 'exempt' ? 'Not set' : coverageLabels[state]
+    const label = policy.engine === 'Pod Security' && state === 'inactive' ? 'Not set' : coverageLabels[state]
     return `${label}: ${groups.size === 1 ? 'all namespaces' : formatNameList(names, 5)}`
   })
   return parts.sort().join('. ')

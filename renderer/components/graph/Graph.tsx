@@ -7,17 +7,15 @@ import {
   memo,
   type ReactNode,
   type Ref,
-  type RefObject,
   useCallback,
   useEffect,
   useId,
   useImperativeHandle,
-  useLayoutEffect,
   useMemo,
   useRef,
   useState,
 } from 'react'
-import { Button, EmptyState } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, useSize } from '#renderer/components/ui/index.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { type FlowNode, nodeTypes, toFlowNodes } from './flowNodes.tsx'
 import styles from './Graph.module.css'
@@ -238,16 +236,3 @@ function useExtent(layout: PositionedGraph['layout'] | undefined, size: Size): C
 }
 
 /** Keeps the last size while the element is hidden. */
-function useSize(element: RefObject<HTMLElement | null>): Size {
-  const [size, setSize] = useState<Size>({ width: 0, height: 0 })
-  useLayoutEffect(() => {
-    const observer = new ResizeObserver(([entry]) => {
-      const { clientWidth: width = 0, clientHeight: height = 0 } = entry?.target ?? {}
-      if (width > 0)
-        setSize(prev => (prev.width === width && prev.height === height ? prev : { width, height }))
-    })
-    if (element.current !== null) observer.observe(element.current)
-    return () => observer.disconnect()
-  }, [element])
-  return size
-}

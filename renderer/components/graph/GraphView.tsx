@@ -12,6 +12,7 @@ import {
 } from 'react'
 import { Button } from '#renderer/components/ui/index.ts'
 import { ExportMenu } from './export/ExportMenu.tsx'
+import { drawSvg } from './export/svg.tsx'
 import styles from './Graph.module.css'
 import { Graph, type GraphHandle } from './Graph.tsx'
 import type { GraphProps } from './model.ts'
@@ -126,7 +127,11 @@ const ViewControls = memo(function Tools({
       <Button isDisabled={!hasCanvas} onPress={() => graphRef.current?.fit()}>
         Fit
       </Button>
-      <ExportMenu isDisabled={!hasCanvas} name={fileName} getGraph={() => graphRef.current?.graph ?? null} />
+      <ExportMenu
+        isDisabled={!hasCanvas}
+        name={fileName}
+        draw={() => (graphRef.current?.graph ? drawSvg(graphRef.current.graph) : null)}
+      />
     </span>
   )
 })

@@ -7,6 +7,7 @@ import type { Discovery, Violation } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, ruleLabel } from '#shared/policy/audit/labels.ts'
 import type { AuditEffect } from '#shared/policy/audit/types.ts'
+import { podSecurityKind } from '#shared/policy/catalog/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './ViolationLine.module.css'
 
@@ -55,10 +56,10 @@ function getPolicyUrl(context: ContextId, violation: Violation): string | null {
   if (!['Kubernetes', 'Kyverno', 'Gatekeeper'].includes(engine) || kind.endsWith('WebhookConfiguration'))
     return null
   const namespace = /^(Policy$|Namespaced)/.test(kind) ? violation.object.namespace : ''
+  const flavor =
+    kind === podSecurityKind ? 'pod-security' : kind.startsWith('Mutating') ? 'mutating' : 'validating'
   const id =
-    engine === 'Kubernetes'
-      ? `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${policy}`
-      : [kind, namespace, policy].filter(Boolean).join('/')
+    engine === 'Kubernetes' ? `${flavor}/${policy}` : [kind, namespace, policy].filter(Boolean).join('/')
   const binding = kind === 'ConstraintTemplate' && bindingName ? `${policy}/${bindingName}` : ''
   return formatAddress({ view: 'policies', context, selection: { policy: id, binding, rules: [] } })
 }

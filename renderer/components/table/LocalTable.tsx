@@ -9,7 +9,7 @@ import { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 import type { Sort } from './TableHead.tsx'
 import { VirtualTable, type VirtualTableProps } from './VirtualTable.tsx'
 
-export interface LocalTableProps extends Pick<VirtualTableProps, 'reveal' | 'renderCell'> {
+export interface LocalTableProps extends Pick<VirtualTableProps, 'reveal' | 'renderCell' | 'widths'> {
   readonly label: string
   readonly context: ContextId
   /** One column per cell, in order. The `Name` column shows the row's name. */
@@ -58,6 +58,7 @@ export function LocalTable(props: LocalTableProps) {
       }}
       onCursorChange={onCursorChange}
       metrics={metrics}
+      widths={props.widths}
       reveal={props.reveal}
       renderCell={props.renderCell}
     />

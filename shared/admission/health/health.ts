@@ -1,12 +1,14 @@
 import type { CallPath, ServiceSources } from '#shared/admission/inventory/callPath.ts'
+import { matchesAnything } from '#shared/admission/inventory/matchScope.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { findServiceSlices, getSliceEndpoints } from '#shared/kinds/index.ts'
-import { type FieldManager, getFieldManagers, itemsOf } from '#shared/kube/index.ts'
+import { type FieldManager, getFieldManagers, itemsOf, omitUndefined } from '#shared/kube/index.ts'
 import { type EventIndex, findWebhookEvents } from './events.ts'
 import { addCounts } from './metrics.ts'
 import type {
   CallHistory,
+  CallsPerMinute,
   CallTarget,
   CallVerdict,
   Counts,
@@ -66,9 +68,34 @@ export function getWebhookHealth(
     serving: servingCert,
     counts,
     isCumulative,
+    ...omitUndefined({ history: getCallHistory(evidence, now) }),
     needsTest: mayBeFailing || (isUndecided && hasRecentEdit(webhook, evidence, now)),
     events: events.filter(({ at }) => verdict.status === 'failing' || at > recentSince),
   }
+}
+
+const minuteMs = 60_000
+
+function getCallHistory({ observations }: CallHistory, now: number): WebhookHealth['history'] {
+  const intervals = observations.filter(({ source }) => source === 'metrics')
+  const byAge = Map.groupBy(intervals, ({ at }) => Math.floor(now / minuteMs) - Math.floor(at / minuteMs))
+  const length = recentWindowMs / minuteMs
+  const history = Array.from({ length }, (_, index): CallsPerMinute => {
+    const { calls = 0, failed = 0 } = (byAge.get(length - 1 - index) ?? [])
+      .map(({ counts }) => counts)
+      .reduce((sum, counts) => addCounts(sum, counts), {})
+    return [Math.max(calls, failed), failed]
+  })
+  return history.some(([calls]) => calls > 0) ? history : undefined
+}
+
+/** What a failing webhook does to requests. Null if it is not failing, or if no request can reach it. */
+export function getFailureEffect(
+  { webhook, matchScope }: WebhookEntry,
+  health: WebhookHealth | undefined,
+): 'blocked' | 'bypassed' | null {
+  if (health?.status !== 'failing' || webhook.rules.length === 0 || !matchesAnything(matchScope)) return null
+  return webhook.failurePolicy.value === 'Ignore' ? 'bypassed' : 'blocked'
 }
 
 function findLatestScrape({ observations }: CallHistory): Observation | undefined {

@@ -33,6 +33,7 @@ function getSeriesKey({ name, labels }: Sample): string {
 function getCounterNames({ name, labels }: Sample): readonly string[] {
   const isError = (labels.get('error_type') ?? 'no_error') !== 'no_error'
   if (name.endsWith('_bucket')) return [`le${labels.get('le')}`]
+  if (name.endsWith('_webhook_admission_duration_seconds_sum')) return ['seconds']
   if (name.endsWith('_seconds_count'))
     return labels.get('succeeded') === 'false' ? ['calls', 'failed'] : ['calls']
   if (name.endsWith('_fail_open_count')) return ['failed']
@@ -79,6 +80,17 @@ export function findQuantileBucket(counts: Counts, fraction: number): LatencyRan
     else max = Math.min(max ?? bound, bound)
   }
   return { min, max }
+}
+
+/** The mean duration of a call in seconds. Null if there were no calls. */
+export function getMeanLatency({ seconds, 'le+Inf': total }: Counts): number | null {
+  return seconds === undefined || !total ? null : seconds / total
+}
+
+export function formatSeconds(seconds: number): string {
+  return seconds < 0.9995
+    ? `${Math.max(1, Math.round(seconds * 1000))} ms`
+    : `${Number(seconds.toFixed(1))} s`
 }
 
 export function formatLatency({ min, max }: LatencyRange): string {

@@ -25,7 +25,7 @@ export interface ServingCertificateError {
 }
 
 /**
- * Counters of one series. Webhooks have `calls`, `failed` and `denied`. Policies have `deny`, `warn`, `audit`,
+ * Counters of one series. Webhooks have `calls`, `failed`, `denied` and `seconds`. Policies have `deny`, `warn`, `audit`,
  * `errors` and `succeeded`. Both have cumulative latency buckets, such as `le0.5`.
  */
 export type Counts = Readonly<Record<string, number>>
@@ -87,6 +87,8 @@ export interface HealthEvent {
   readonly at: number
 }
 
+export type CallsPerMinute = readonly [calls: number, failed: number]
+
 export interface WebhookHealth extends CallVerdict {
   /** Matches `WebhookEntry.id`. */
   readonly id: string
@@ -95,6 +97,8 @@ export interface WebhookHealth extends CallVerdict {
   readonly counts: Counts
   /** True if `counts` covers the API server's whole uptime, because no interval data exists. */
   readonly isCumulative: boolean
+  /** The calls in each of the last 10 minutes, oldest first. Absent if there were none. */
+  readonly history?: readonly CallsPerMinute[]
   /** True if failed calls or a recent edit suggest an outage that only a test can confirm or rule out. */
   readonly needsTest: boolean
   /** Newest first. Unless the webhook is failing, only recent events since its last change. */

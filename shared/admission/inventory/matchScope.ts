@@ -36,6 +36,10 @@ export interface MatchScope {
   readonly currentSummary: string
 }
 
+export function matchesAnything({ namespaces, hasClusterKinds }: MatchScope): boolean {
+  return namespaces?.length !== 0 || hasClusterKinds
+}
+
 /** Cluster data shared by all calls to `computeScope`. */
 export interface ScopeContext {
   /** Null if unknown. */

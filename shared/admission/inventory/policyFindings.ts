@@ -6,6 +6,7 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ParamResolution } from '#shared/admission/model/params.ts'
 import type { Binding, Policy } from '#shared/admission/model/policies.ts'
 import { formatSelectorQuery } from '#shared/admission/model/selectors.ts'
+import { areTypeWarningsGuarded } from '#shared/admission/model/typeGuards.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
@@ -28,7 +29,10 @@ export function checkPolicy(policy: Policy): readonly EntryFinding[] {
         'type-warnings',
         pluralize(count, 'type-check warning'),
         `The API server accepted the policy, but an expression has a type error for at least one matched kind. The expression may fail at run time unless a guard, such as a check of object.kind, skips that part. If the expression fails, ${policy.failurePolicy.value === 'Ignore' ? 'the request is allowed.' : 'the binding’s validationActions apply.'}`,
-        { title: `Policy has ${pluralize(count, 'type-check warning')}` },
+        {
+          title: `Policy has ${pluralize(count, 'type-check warning')}`,
+          ...(areTypeWarningsGuarded(policy) && { severity: 'low' }),
+        },
       ),
     )
   }

@@ -17,7 +17,7 @@ export type TypeChecking =
   | { readonly state: 'notChecked'; readonly reason: string }
 
 /** The checker stops once a rule yields this many kinds. */
-const maxCheckedKinds = 10
+export const maxCheckedKinds = 10
 
 /** Upstream: kube-controller-manager, validatingadmissionpolicystatus. */
 export function readTypeChecking(

@@ -21,15 +21,20 @@ export const ownerDepth = ({ kind }: { readonly kind: string }): number =>
 export const objectKey = ({ apiVersion, kind, namespace, name }: AuditedObject): string =>
   `${isWorkloadKind(kind) ? '' : parseApiVersion(apiVersion).group}/${kind}/${namespace}/${name}`
 
+/** Kyverno generates `autogen-` rules for workloads from a Pod rule. Returns the name of that rule. */
+export function toPodRule(rule: string | undefined): string | undefined {
+  return rule?.replace(/^autogen-(cronjob-)?/, '')
+}
+
 /** Groups by top-level owner, rule and effect. Ignores messages, which name objects and field paths. */
 export function groupByOwner(findings: readonly AuditFinding[], ownerOf: OwnerResolver): readonly OwnerRow[] {
   const groups = Map.groupBy(findings, finding => {
     const { object, effect, change, webhook } = finding
     if (object.name === '') return finding
     const { kind, policy, binding, rule } = getSourceRule(finding)
-    // Kyverno generates `autogen-` rules for workloads from a Pod rule. Group them with that rule.
-    const podRule = rule?.replace(/^autogen-(cronjob-)?/, '')
-    return [kind, policy, binding, podRule, webhook, effect, change, objectKey(ownerOf(object))].join('\n')
+    return [kind, policy, binding, toPodRule(rule), webhook, effect, change, objectKey(ownerOf(object))].join(
+      '\n',
+    )
   })
   return [...groups.values()].flatMap(members => {
     const [first] = members.sort((a, b) => ownerDepth(a.object) - ownerDepth(b.object))

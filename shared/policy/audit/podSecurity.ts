@@ -1,3 +1,4 @@
+import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { findViolations } from '#shared/apiserver/plugins/podSecurity/evaluate.ts'
 import {
@@ -10,9 +11,18 @@ import {
 import { toCheckedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
 import { findLiftedRestrictions } from '#shared/apiserver/plugins/podSecurity/restrictions.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { isEqual, type KubeObject, newestMinor, objectOf, type ResourceInfo } from '#shared/kube/index.ts'
+import {
+  isEqual,
+  type KubeObject,
+  newestMinor,
+  objectOf,
+  type ResourceInfo,
+  toManifestRef,
+} from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
+import { podSecurityKind } from '../catalog/types.ts'
 import type { ImpactItem } from './impact.ts'
+import type { AuditFinding } from './types.ts'
 
 export interface LevelChange {
   readonly namespace: string
@@ -56,6 +66,45 @@ export function podSecurityResources(
   )
 }
 
+/** Returns a function that lists the checks that a Pod or a Pod template fails. Null for other objects. */
+function createPodCheck(object: KubeObject, serverMinor: number): ((level: LevelVersion) => string) | null {
+  const template = object.apiVersion === 'v1' && object.kind === 'Pod' ? object : getWorkloadTemplate(object)
+  if (template === undefined) return null
+  const pod = toCheckedPod(objectOf(template.metadata), objectOf(template.spec))
+  return level =>
+    findViolations(level, pod, serverMinor)
+      .map(({ reason }) => reason)
+      .join(', ')
+}
+
+const effectsByMode = [
+  ['enforce', 'denied'],
+  ['warn', 'warned'],
+  ['audit', 'audited'],
+] as const
+
+/** Policy names cannot contain a colon. */
+export const isPodSecurityLevel = (name: string): boolean => /^(baseline|restricted):/.test(name)
+
+/** Checks a Pod or a Pod template against its namespace's levels. Each level reports its strictest mode. */
+export function auditPodSecurity(object: KubeObject, cluster: ClusterState): readonly AuditFinding[] {
+  const formatViolations = object.kind === 'ReplicaSet' ? null : createPodCheck(object, cluster.minor)
+  if (formatViolations === null) return []
+  const lookup = findNamespace(object.metadata.namespace ?? '', cluster)
+  const source = { kind: podSecurityKind, object: toManifestRef(object) }
+  if (lookup.type === 'missing') return []
+  if (lookup.type === 'unknown')
+    return [{ ...source, policy: '', effect: 'unknown', message: `Result unknown: ${lookup.reason}.` }]
+  const levels = readPolicy(objectOf(lookup.namespace.metadata.labels))
+  const findings = effectsByMode.flatMap(([mode, effect]) => {
+    const checks = formatViolations(levels[mode])
+    const policy = formatLevel(levels[mode])
+    const message = `${object.kind === 'Pod' ? 'The Pod violates' : 'Its Pods violate'} ${policy}: ${checks}`
+    return checks === '' ? [] : [{ ...source, policy, binding: `${mode}=${policy}`, effect, message }]
+  })
+  return findings.filter(finding => finding === findings.find(({ policy }) => policy === finding.policy))
+}
+
 /** Returns the effects of new Pod Security levels on a Pod or a workload's Pod template. */
 export function getPodSecurityImpact(
   object: KubeObject,
@@ -65,13 +114,8 @@ export function getPodSecurityImpact(
   const change = changes.find(({ namespace }) => namespace === object.metadata.namespace)
   if (change === undefined || object.kind === 'ReplicaSet') return []
   const isPod = object.apiVersion === 'v1' && object.kind === 'Pod'
-  const template = isPod ? object : getWorkloadTemplate(object)
-  if (template === undefined) return []
-  const pod = toCheckedPod(objectOf(template.metadata), objectOf(template.spec))
-  const formatViolations = (level: LevelVersion): string =>
-    findViolations(level, pod, serverMinor)
-      .map(({ reason }) => reason)
-      .join(', ')
+  const formatViolations = createPodCheck(object, serverMinor)
+  if (formatViolations === null) return []
   const createItem = (
     type: ImpactItem['type'],
     level: LevelVersion,

@@ -1,5 +1,6 @@
 import { type EntryFinding, sortBySeverity, toneOfFinding } from '#shared/admission/findings/types.ts'
 import { identityOf, type KubeObject, type ObjectListState, toSourceLoadState } from '#shared/kube/index.ts'
+import { capitalize } from '#shared/text/index.ts'
 import { getPodSecurityEntries } from './podSecurity.ts'
 import type {
   CatalogBinding,
@@ -73,11 +74,7 @@ export function getPolicyProblems({ problems, bindings }: CatalogPolicy): readon
 
 export function getPolicyStatus(policy: CatalogPolicy): PolicyStatus {
   const [worst] = getPolicyProblems(policy)
-  if (worst !== undefined)
-    return {
-      tone: toneOfFinding(worst),
-      label: worst.label.charAt(0).toUpperCase() + worst.label.slice(1),
-    }
+  if (worst !== undefined) return { tone: toneOfFinding(worst), label: capitalize(worst.label) }
   if (policy.isChecking) return { tone: 'unknown', label: 'Checking…' }
   const isUnknown =
     policy.bindings.length === 0 ||

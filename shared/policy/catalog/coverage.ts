@@ -72,13 +72,20 @@ function getBindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace)
   const { namespaces, outcomeOverride, actions } = binding
   if (namespaces === null) return { state: 'inactive', reason: 'Matches only cluster-scoped resources.' }
   if (outcomeOverride?.state === 'inactive') return outcomeOverride
-  const { matches, reason } = matchAll(namespaces, namespace)
-  if (matches === false) return { state: 'exempt', reason }
+  const { matches, reason, isExcluded } = matchAll(namespaces, namespace)
+  if (matches === false) return { state: isExcluded ? 'exempt' : 'inactive', reason }
   if (matches === null) return { state: 'unknown', reason }
   if (outcomeOverride !== undefined && (outcomeOverride.namespaces?.includes(namespace.name) ?? true))
     return { state: outcomeOverride.state, reason: outcomeOverride.reason }
-  const state = coverageStates.find(candidate => actions.some(action => actionStates[action] === candidate))
-  return state === undefined ? { state: 'inactive', reason: 'The binding has no action.' } : { state, reason }
+  return {
+    state: getActionState(actions),
+    reason: actions.length === 0 ? 'The binding has no action.' : reason,
+  }
+}
+
+/** The state that the strictest action implies. */
+export function getActionState(actions: readonly PolicyAction[]): CoverageState {
+  return coverageStates.find(state => actions.some(action => actionStates[action] === state)) ?? 'inactive'
 }
 
 export function mayMatchNamespace(
@@ -127,15 +134,18 @@ interface MatchResult {
   /** Null if unknown. */
   readonly matches: boolean | null
   readonly reason: string
+  /** True if a rule excludes the namespace, as opposed to not selecting it. */
+  readonly isExcluded?: boolean
 }
 
 function matchAll(conditions: readonly NamespaceCondition[], namespace: CatalogNamespace): MatchResult {
   if (conditions.length === 0) return { matches: true, reason: 'Applies to all namespaces.' }
   const results = conditions.map((condition): MatchResult => {
-    const { matches, reason } = matchCondition(condition, namespace)
-    if (!condition.excludes || matches === null) return { matches, reason }
+    const result = matchCondition(condition, namespace)
+    const { matches, reason } = result
+    if (!condition.excludes || matches === null) return result
     // Report the reason only if the exclusion matches.
-    return { matches: !matches, reason: matches ? reason : '' }
+    return { matches: !matches, reason: matches ? reason : '', isExcluded: matches }
   })
   return (
     results.find(({ matches }) => matches === false) ??
@@ -164,6 +174,7 @@ function matchCondition(condition: NamespaceCondition, namespace: CatalogNamespa
     results.find(({ matches }) => matches === null) ?? {
       matches: false,
       reason: `No entry of ${field} matches ${namespace.name}.`,
+      isExcluded: results.some(({ isExcluded }) => isExcluded),
     }
   )
 }
@@ -183,5 +194,6 @@ function matchSelector(field: string, selector: LabelSelector, { labels }: Catal
   return {
     matches: false,
     reason: `${field} requires ${describeRequirement(unmet)}. The namespace has ${actual}.`,
+    isExcluded: unmet.operator === 'NotIn' || unmet.operator === 'DoesNotExist',
   }
 }

@@ -9,10 +9,13 @@ import {
 import { describeResources, formatNameList } from '#shared/admission/model/format.ts'
 import { type Policy, policyKind } from '#shared/admission/model/policies.ts'
 import { toSelectorConditions } from '#shared/admission/model/selectors.ts'
-import { getListError } from '#shared/kube/index.ts'
+import { areTypeWarningsGuarded } from '#shared/admission/model/typeGuards.ts'
+import { getListError, itemsOf } from '#shared/kube/index.ts'
+import { hashText } from '#shared/text/index.ts'
 import { describeSelector } from './coverage.ts'
 import { createField, createManagersField, createSettingField, describeRestrictions } from './match.ts'
 import { getTypeCheckStatus, toCatalogRules } from './nativeRules.ts'
+import { readDescription } from './summary.ts'
 import type {
   CatalogBinding,
   CatalogParameter,
@@ -27,13 +30,23 @@ const validationActions = ['Deny', 'Warn', 'Audit'] as const
 export function buildNativeCatalog(snapshot: PolicySnapshot): CatalogSource {
   const { sources, policies, bindings } = buildPolicyInventory(snapshot)
   const bindingsByPolicy = Map.groupBy(bindings, ({ binding }) => `${binding.flavor}/${binding.policyName}`)
+  const descriptions = new Map<string, string>(
+    Object.entries(snapshot.policies).flatMap(([flavor, list]) =>
+      itemsOf(list).map(object => [`${flavor}/${object.metadata.name}`, readDescription(object)] as const),
+    ),
+  )
   const catalogPolicies = policies.map(entry => {
     const bindingList = snapshot.bindings[entry.policy.flavor]
-    return toCatalogPolicy(
-      entry,
-      bindingsByPolicy.get(entry.id) ?? [],
-      bindingList.state !== 'loading' && getListError(bindingList) === null,
+    const hasAllBindings = bindingList.state !== 'loading' && getListError(bindingList) === null
+    const ownBindings = bindingsByPolicy.get(entry.id) ?? []
+    const parameters = ownBindings.flatMap(({ params }) =>
+      'lookup' in params ? itemsOf(snapshot.parameters(params.lookup)) : [],
     )
+    return {
+      ...toCatalogPolicy(entry, ownBindings, hasAllBindings),
+      description: descriptions.get(entry.id) ?? '',
+      parameterRevision: hashText(parameters.map(({ metadata }) => metadata.resourceVersion).join()),
+    }
   })
   for (const { id } of policies) bindingsByPolicy.delete(id)
   const isLoading = bindings.some(({ params }) => params.type === 'loading')
@@ -130,6 +143,7 @@ function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null):
         ? ['Mutate']
         : validationActions.filter(action => binding.validationActions.includes(action)),
     namespaces: matchScope?.hasNamespacedKinds === false ? null : namespaces,
+    hasClusterKinds: matchScope?.hasClusterKinds ?? false,
     restrictions: policyEntry === null ? [] : describeLimits(entry, policyEntry.policy),
     ...(outcomeOverride && { outcomeOverride }),
     parameter: toParameter(entry),
@@ -161,9 +175,10 @@ function toParameter({ binding: { paramRef }, params }: BindingEntry): CatalogPa
   const name = paramRef.selector === null ? paramRef.name : describeSelector(paramRef.selector) || 'all'
   const kind =
     'lookup' in params ? params.lookup.resource.kind : 'kind' in params ? params.kind.kind : 'Parameter'
-  if (params.type !== 'resolved') return { kind, name, state: 'unknown', refs: [] }
+  const isPerNamespace = 'lookup' in params && params.lookup.perNamespace
+  if (params.type !== 'resolved') return { kind, name, state: 'unknown', refs: [], isPerNamespace }
   const isMissing = params.missingIn === null ? params.found.length === 0 : params.missingIn.length > 0
-  return { kind, name, state: isMissing ? 'missing' : 'found', refs: params.found }
+  return { kind, name, state: isMissing ? 'missing' : 'found', refs: params.found, isPerNamespace }
 }
 
 /** Returns the outcome to show if the binding's actions do not apply, e.g. for a missing policy. */
@@ -181,7 +196,7 @@ function getOutcomeOverride(
   )
   if (noMatchProblem !== undefined) return { state: 'inactive', reason: noMatchProblem.detail }
   if (policy.failurePolicy.value === 'Ignore') {
-    if (policy.typeChecking.state === 'warnings')
+    if (policy.typeChecking.state === 'warnings' && !areTypeWarningsGuarded(policy))
       return {
         state: 'unknown',
         reason: 'The policy has type errors and failurePolicy Ignore, so it may allow every request.',

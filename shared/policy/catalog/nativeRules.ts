@@ -1,13 +1,16 @@
 /** Converts an admission policy's expressions and type-check status for display. */
 
 import type { Policy } from '#shared/admission/model/policies.ts'
+import { areTypeWarningsGuarded } from '#shared/admission/model/typeGuards.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { CatalogCode, CatalogPolicy, CatalogRule } from './types.ts'
 
 /** Returns the policy's expressions in evaluation order. */
 export function toCatalogRules(policy: Policy): readonly CatalogRule[] {
   const unmatchedWarnings = new Set(
-    policy.typeChecking.state === 'warnings' ? policy.typeChecking.warnings : [],
+    policy.typeChecking.state === 'warnings' && !areTypeWarningsGuarded(policy)
+      ? policy.typeChecking.warnings
+      : [],
   )
   const createCode = (field: string, text: string): CatalogCode => {
     const warnings = [...unmatchedWarnings].filter(({ fieldRef }) => fieldRef === `spec.${field}`)
@@ -54,7 +57,8 @@ export function toCatalogRules(policy: Policy): readonly CatalogRule[] {
   return [...rules, ...warningRules]
 }
 
-export function getTypeCheckStatus({ typeChecking }: Policy): NonNullable<CatalogPolicy['check']> {
+export function getTypeCheckStatus(policy: Policy): NonNullable<CatalogPolicy['check']> {
+  const { typeChecking } = policy
   switch (typeChecking.state) {
     case 'checked': {
       const label = typeChecking.gaps === '' ? 'type-checked' : 'partly type-checked'
@@ -62,7 +66,9 @@ export function getTypeCheckStatus({ typeChecking }: Policy): NonNullable<Catalo
     }
     case 'warnings': {
       const label = pluralize(typeChecking.warnings.length, 'type-check warning')
-      return { tone: 'warning', label, detail: typeChecking.gaps }
+      if (!areTypeWarningsGuarded(policy)) return { tone: 'warning', label, detail: typeChecking.gaps }
+      const detail = 'The type checker ignores the policy’s checks of the kind. Findings lists its warnings.'
+      return { label, detail }
     }
     case 'stale':
       return {

@@ -15,6 +15,7 @@ import type {
   CoverageOutcome,
   PolicyAction,
 } from './types.ts'
+import { podSecurityKind } from './types.ts'
 
 const actionByMode = { enforce: 'Deny', warn: 'Warn', audit: 'Audit' } as const satisfies Record<
   string,
@@ -43,7 +44,7 @@ const exemptionsNote = 'Exemptions in the API server’s configuration cannot be
 
 const emptyPolicy = {
   engine: 'Pod Security',
-  kind: 'Pod Security level',
+  kind: podSecurityKind,
   ref: null,
   resourceRules: [podRule],
   excludedRules: [],
@@ -64,6 +65,8 @@ export function getPodSecurityEntries(namespaces: readonly CatalogNamespace[]): 
       ...emptyPolicy,
       id: `pod-security/${name}`,
       name,
+      description: `Pods must meet the ${level} Pod Security Standard.`,
+      supportedTools: ['audit'],
       rules: [
         { path: 'level', title: `Level ${level}`, code: null, message: '', note: levelSummaries[level] },
       ],

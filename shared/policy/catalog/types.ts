@@ -4,12 +4,14 @@ import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { TypeWarning } from '#shared/admission/model/typeChecking.ts'
 import type { Labels, ObjectRef, SourceLoadState } from '#shared/kube/index.ts'
 
+export const podSecurityKind = 'Pod Security level'
+
 /** `Call` is for webhooks, whose response is not known in advance. */
 export type PolicyAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete' | 'Call'
 
 /**
  * `failing`: a malfunction blocks requests or bypasses the policy. `exempt`: the namespace is excluded.
- * `inactive`: the policy has no effect in any namespace.
+ * `inactive`: the namespace is not selected, or the policy has no effect in any namespace.
  * In order of precedence. An unknown binding may deny, so it outranks one that only warns.
  */
 export const coverageStates = [
@@ -43,12 +45,22 @@ export interface CatalogField {
   readonly text: string
 }
 
+export interface ParameterValues {
+  /** The first few values. Each label is the name of the field. */
+  readonly fields: readonly CatalogField[]
+  readonly omittedCount: number
+  /** Equal for equal values, including those that are omitted or shortened. */
+  readonly digest: string
+}
+
 export interface CatalogParameter {
   readonly kind: string
   /** The name or the selector. */
   readonly name: string
   readonly state: 'found' | 'missing' | 'unknown'
   readonly refs: readonly ObjectRef[]
+  /** True if a request uses the parameter objects of its own namespace. */
+  readonly isPerNamespace: boolean
 }
 
 /** Binds a policy to namespaces and actions. `ref` is null for engines without binding objects. */
@@ -62,6 +74,10 @@ export interface CatalogBinding {
   readonly actions: readonly PolicyAction[]
   /** All conditions must match. Null if the binding matches only cluster-scoped resources. */
   readonly namespaces: readonly NamespaceCondition[] | null
+  /** True if the rules can also match cluster-scoped resources. */
+  readonly hasClusterKinds?: boolean
+  /** True for a rule that never runs during admission, such as a cleanup rule. */
+  readonly isBackgroundOnly?: boolean
   /** Descriptions of further restrictions within a namespace, such as an object selector. */
   readonly restrictions: readonly string[]
   /**
@@ -70,6 +86,8 @@ export interface CatalogBinding {
    */
   readonly outcomeOverride?: CoverageOutcome & { readonly namespaces?: readonly string[] }
   readonly parameter: CatalogParameter | null
+  /** The parameters in a Gatekeeper constraint. */
+  readonly inlineValues?: ParameterValues
   /** Set for native bindings. */
   readonly matchPolicy?: string | undefined
   /** Empty if the binding does not narrow the policy's rules. */
@@ -109,6 +127,8 @@ export interface CatalogPolicy {
   /** With `name`, this identifies the policy in audit results. */
   readonly kind: string
   readonly name: string
+  /** The first sentence of the author's description. */
+  readonly description?: string
   /** Null for a Pod Security level, and for a missing policy that a binding references. */
   readonly ref: ObjectRef | null
   readonly resourceRules: readonly Rule[]
@@ -121,12 +141,14 @@ export interface CatalogPolicy {
   /** Replaces the result for namespaces that no listed binding covers, for example if bindings are unreadable. */
   readonly fallbackOutcome?: CoverageOutcome
   /** The result of checking the rules, such as the API server's type check. */
-  readonly check?: PolicyStatus & { readonly detail: string }
+  readonly check?: Partial<PolicyStatus> & { readonly label: string; readonly detail: string }
   readonly fields: readonly CatalogField[]
   /** The policy's own problems, excluding those of its bindings. */
   readonly problems: readonly EntryFinding[]
   /** When the policy or a binding last changed, in milliseconds since the epoch. Older audit results do not apply. */
   readonly changedAt?: number
+  /** Changes whenever a parameter object does. */
+  readonly parameterRevision?: string
   /** Related objects: PolicyExceptions, and any admission policy that is generated from this policy. */
   readonly related?: readonly { readonly role: string; readonly ref: ObjectRef; readonly note: string }[]
   /** The IDs of the generated native policy and its bindings. Links to them select this policy. */

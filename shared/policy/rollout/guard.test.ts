@@ -13,10 +13,11 @@ import { exemptionOf, sourceOf } from '#test/support/rolloutCluster.ts'
 import { readUpstreamCases } from '#test/support/upstreamCases.ts'
 import { overlayCluster } from '../audit/clusterState.ts'
 import { getLevelChange } from '../audit/podSecurity.ts'
+import { podSecurityKind } from '../catalog/types.ts'
 import { enforce } from './guard.ts'
 import { setField } from './objects.ts'
 import { createRollout } from './rollout.ts'
-import { podSecurityKind, type RolloutPolicy } from './types.ts'
+import type { RolloutPolicy } from './types.ts'
 import { describeUncheckedRequests } from './uncheckedRequests.ts'
 
 const objects = readUpstreamCases('pod-security', 'two-validations', 'kyverno-writes', 'gatekeeper-writes')

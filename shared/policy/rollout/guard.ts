@@ -7,15 +7,10 @@ import { appError } from '#shared/errors/index.ts'
 import { type ObjectChange, Overlay } from '#shared/overlay/index.ts'
 import { overlayCluster } from '../audit/clusterState.ts'
 import type { CatalogNamespace } from '../catalog/types.ts'
+import { podSecurityKind } from '../catalog/types.ts'
 import { listNamespaces } from './objects.ts'
 import { createRollout } from './rollout.ts'
-import {
-  type Changes,
-  type PolicyCheck,
-  podSecurityKind,
-  type RolloutChange,
-  type RolloutPolicy,
-} from './types.ts'
+import type { Changes, PolicyCheck, RolloutChange, RolloutPolicy } from './types.ts'
 
 const maxListedBlockers = 5
 

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { at, type KubeObject } from '#shared/kube/index.ts'
 import { exemptionOf, sourceOf } from '#test/support/rolloutCluster.ts'
+import { podSecurityKind } from '../catalog/types.ts'
 import { createRollout } from './rollout.ts'
-import { podSecurityKind, type Rollout } from './types.ts'
+import type { Rollout } from './types.ts'
 
 const make = (
   apiVersion: string,

@@ -3,8 +3,7 @@ import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { AuditorOptions } from '../audit/auditor.ts'
 import type { CatalogBinding, CatalogNamespace, CatalogPolicy } from '../catalog/types.ts'
-
-export const podSecurityKind = 'Pod Security level'
+import { podSecurityKind } from '../catalog/types.ts'
 
 export const hasRollout = (kind: string): boolean =>
   kind === podSecurityKind ||

@@ -24,7 +24,7 @@ export type Malfunction = 'http500' | 'invalidResponse' | 'untrustedCertificate'
 
 type PodCheck = (ip: string) => Promise<boolean>
 
-type WebhookHandler = (review: unknown, request: IncomingMessage) => object
+type WebhookHandler = (review: unknown, request: IncomingMessage) => object | Promise<object>
 
 export const patchResponse = (patch: readonly object[]): object =>
   patch.length === 0 ? {} : { patchType: 'JSONPatch', patch: btoa(JSON.stringify(patch)) }
@@ -77,7 +77,7 @@ async function respond(
   return {
     ...review,
     request: undefined,
-    response: { uid: review.request.uid, allowed: true, ...webhooks.get(path)?.(review, request) },
+    response: { uid: review.request.uid, allowed: true, ...(await webhooks.get(path)?.(review, request)) },
   }
 }
 

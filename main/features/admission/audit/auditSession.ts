@@ -3,12 +3,14 @@ import type { SnapshotChecks } from '#main/cluster/live/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { maskSecretsIn } from '#main/platform/secrets/index.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
-import { type Clock, mapConcurrent, Observable, pause } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, ignoreErrors, isAppError, isCanceled } from '#shared/errors/index.ts'
+import { type Clock, Observable, pause } from '#shared/async/index.ts'
+import { AppError, type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '#shared/ipc/index.ts'
 import { getMinorOrNewest, itemsOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { skippedSecretsNote } from '#shared/policy/audit/background.ts'
 import { admissionKindQuery } from '#shared/policy/audit/clusterState.ts'
 import { judgeComparison } from '#shared/policy/audit/comparisonVerdict.ts'
+import { isPodSecurityLevel } from '#shared/policy/audit/podSecurity.ts'
 import { getSides } from '#shared/policy/audit/policyComparison.ts'
 import { compactFinding } from '#shared/policy/audit/reported.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
@@ -23,6 +25,7 @@ import { assumedAdmin, getVersionAssumption } from '../trace/user.ts'
 import { Batcher } from './batcher.ts'
 import { createMissingBindings, toDraft } from './draft.ts'
 import type { AuditProgress, ObjectId, WriteReview } from './messages.ts'
+import { checkBackgroundLimit, countObjects, toAuditLists } from './objectCounts.ts'
 import { preloadNamespaces } from './preloadNamespaces.ts'
 import { withRego } from './rego.ts'
 import { findMissingNamespaces, throwIfNamespacesMissing, validateSelection } from './validateRequest.ts'
@@ -51,7 +54,6 @@ const defaultBatchTimeoutMs = 15_000
 const jobTimeoutMs = 120_000
 /** How long the current batch may continue after cancellation before it is discarded. */
 const cancelGraceMs = 400
-const countConcurrency = 4
 
 let lastAuditId = 0
 
@@ -150,6 +152,7 @@ export class AuditSession {
       omittedGroupCount: this.#progress?.otherGroups ?? 0,
       gaps: this.#gaps,
       assumptions: this.#assumptions,
+      ...(this.#progress?.skipsSecrets && { skipsSecrets: true }),
     }
   }
 
@@ -237,6 +240,7 @@ export class AuditSession {
 
   getCaveats(): AuditCaveats {
     const gaps = this.#gaps.map(({ message }) => message)
+    if (this.#request.isBackground && this.#progress?.skipsSecrets) gaps.push(skippedSecretsNote)
     if (this.#state !== 'done') gaps.push(formatIncompleteMessage(this.#doneCount, this.#totalCount))
     return { gaps, assumptions: this.#assumptions }
   }
@@ -252,9 +256,7 @@ export class AuditSession {
   async #execute(): Promise<void> {
     try {
       await this.#prepare()
-      await this.#estimateTotal()
-      this.#setState('running')
-      for (const info of this.#progress?.resources ?? []) await this.#auditResource(info)
+      await this.#auditObjects()
       if (this.#options.review) this.#progress = await this.#runJob({ type: 'endAudit' })
       this.#finish('done')
     } catch (error) {
@@ -310,10 +312,10 @@ export class AuditSession {
 
   /** Marks the audit invalid and throws if a policy or namespace is missing, or the draft is unusable. */
   async #validateRequest(): Promise<void> {
-    const { policies = null, namespaces } = this.#request
+    const { policies = null, namespaces, includesPodSecurity } = this.#request
     const lists = policyKinds.map(kind => this.#loader.getObjects(admissionKindQuery(kind)))
     const error = validateSelection({
-      policies,
+      policies: policies?.filter(name => !(includesPodSecurity && isPodSecurityLevel(name))) ?? null,
       draft: this.#draft,
       isComparing: this.#request.compare === true,
       policyLists: lists,
@@ -354,6 +356,8 @@ export class AuditSession {
       batchTimeoutMs: this.#options.batchTimeoutMs ?? defaultBatchTimeoutMs,
       policies,
       draft: this.#draft,
+      isBackground: this.#request.isBackground,
+      includesPodSecurity: this.#request.includesPodSecurity,
       sides: this.#request.compare && getSides(policies, this.#draft),
       ...(review === undefined ? {} : { review }),
     }
@@ -410,35 +414,28 @@ export class AuditSession {
     return await this.#worker.run(work, { signal: this.#jobController.signal, timeoutMs: jobTimeoutMs })
   }
 
-  #getNamespaces({ namespaced }: ResourceInfo): readonly string[] {
-    const { namespaces = [] } = this.#request
-    if (namespaced) return namespaces.length === 0 ? [''] : namespaces
-    // Skip cluster-scoped resources when specific namespaces are selected.
-    return namespaces[0] ? [] : ['']
-  }
-
-  /** Estimates the total number of objects from the lists' remaining item counts. */
-  async #estimateTotal(): Promise<void> {
-    const queue = (this.#progress?.resources ?? []).flatMap(info =>
-      this.#getNamespaces(info).map(namespace => ({ info, namespace })),
-    )
+  async #auditObjects(): Promise<void> {
+    const { isBackground, namespaces } = this.#request
+    const resources = this.#progress?.resources ?? []
+    if (isBackground) checkBackgroundLimit('resources', resources.length)
     const { signal } = this.#readController
-    await mapConcurrent(queue, countConcurrency, async ({ info, namespace }) => {
-      // Ignore errors here. They are reported when the objects are listed.
-      const list = await this.#options.api.list(info, { namespace, limit: 1, signal }).catch(ignoreErrors())
-      this.#totalCount += list === null ? 0 : list.items.length + (list.remaining ?? 0)
-    })
-  }
-
-  async #auditResource(info: ResourceInfo): Promise<void> {
-    for (const namespace of this.#getNamespaces(info)) {
-      const options = { namespace, limit: pageSize, signal: this.#readController.signal }
-      const pages = listObjectPages(this.#options.api, info, options)
+    const { total, lists } = await countObjects(
+      this.#options.api,
+      toAuditLists(resources, namespaces),
+      signal,
+    )
+    this.#totalCount = total
+    if (isBackground) checkBackgroundLimit('objects', total)
+    this.#setState('running')
+    for (const { info, namespace } of lists) {
+      const pages = listObjectPages(this.#options.api, info, { namespace, limit: pageSize, signal })
       let pendingPage = this.#nextPage(info, pages)
       for (let page = await pendingPage; page !== null; page = await pendingPage) {
         // Prefetch the next page while this one is evaluated.
         pendingPage = this.#nextPage(info, pages)
         await this.#batcher.evaluate(info.kind, page.items)
+        // Not every API reports how many objects remain.
+        if (isBackground) checkBackgroundLimit('objects', this.#doneCount)
       }
     }
   }

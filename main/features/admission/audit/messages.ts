@@ -20,6 +20,8 @@ export interface AuditConfig {
   readonly policies: readonly string[] | null
   /** Null if the audit has no draft. */
   readonly draft: readonly KubeObject[] | null
+  readonly isBackground?: boolean | undefined
+  readonly includesPodSecurity?: boolean | undefined
   /** Set to compare the cluster before and after planned writes. */
   readonly review?: WriteReview
   /** The two sides of a policy comparison. The draft applies only to the second. */
@@ -73,7 +75,7 @@ export interface AuditProgress {
   /** Empty unless `AuditConfig.review` is set. */
   readonly impact: readonly ImpactGroup[]
   readonly deniedUpdates: readonly DeniedUpdates[]
-  /** True if a rule matches Secrets, which are skipped when reviewing planned writes. */
+  /** True if a rule matches Secrets, which are skipped in a review and in the background. */
   readonly skipsSecrets: boolean
   readonly comparison?: ComparisonResults | undefined
 }

@@ -29,8 +29,10 @@ export class OpenAudits {
 
   /** Returns the context's most recent audit, ignoring private audits and those of draft policies. */
   latest(context: ContextId): AuditSession | undefined {
-    return [...this.#requests].findLast(
+    const audits = [...this.#requests].filter(
       ([, request]) => request.context === context && request.draft === undefined && !request.isPrivate,
-    )?.[0]
+    )
+    // A background audit can cover less than the one that the user started.
+    return (audits.findLast(([, request]) => !request.isBackground) ?? audits.at(-1))?.[0]
   }
 }

@@ -26,7 +26,12 @@ import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/polic
 import { predictNextChildren } from '#shared/policy/audit/nextChildren.ts'
 import { hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
-import { getLevelChange, podSecurityResources } from '#shared/policy/audit/podSecurity.ts'
+import {
+  auditPodSecurity,
+  getLevelChange,
+  isPodSecurityLevel,
+  podSecurityResources,
+} from '#shared/policy/audit/podSecurity.ts'
 import { PolicyComparer, withoutKind } from '#shared/policy/audit/policyComparison.ts'
 import { withAssumedPermissions } from '#shared/policy/audit/requester.ts'
 import { getAuditResources, getEngineResources } from '#shared/policy/audit/scope.ts'
@@ -111,7 +116,7 @@ export class AuditRun {
     this.#enginePolicyNames = finalScenario.engines.policyNames
     const changesPodSecurity = review?.changes.some(change => getLevelChange(change) !== null)
     const nativeResources = [
-      ...(changesPodSecurity ? podSecurityResources(cluster) : []),
+      ...(changesPodSecurity || this.#checksPodSecurity ? podSecurityResources(cluster) : []),
       ...(review || this.#comparer ? scenarios : [finalScenario]).flatMap(scenario =>
         getAuditResources(scenario.cluster, this.#webhookNames),
       ),
@@ -129,8 +134,8 @@ export class AuditRun {
     )
     this.#templateResources = workloads.filter(info => !byKey.has(resourceKey(info)))
     for (const info of this.#templateResources) byKey.set(resourceKey(info), info)
-    // Listing Secrets raises alerts in many clusters, so skip them when previewing planned writes.
-    if (review !== undefined) this.#skipsSecrets = byKey.delete('/secrets')
+    // Listing Secrets raises alerts in many clusters, so only an audit that the user starts does it.
+    if (review !== undefined || this.#config.isBackground) this.#skipsSecrets = byKey.delete('/secrets')
     this.#resources = [...byKey.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
     this.#engineResources = engineOnly.map(resourceKey)
     this.#byKind.clear()
@@ -167,7 +172,9 @@ export class AuditRun {
       const { namespace } = object.metadata
       // A batch that waits is sent again, so one object of each namespace is enough to find what to load.
       if (info === undefined || this.#isCanceled() || (isWaiting && seenNamespaces.has(namespace))) return []
-      const native = scenarios.map(({ auditor }) => auditor.audit(object, info))
+      const native = scenarios.map(({ auditor }) =>
+        this.#withPodSecurity(auditor.audit(object, info), object, cluster),
+      )
       const engines = scenarios.map(scenario => scenario.engines.audit(object, info))
       const own: ObjectResults = { object, info, native, engines }
       const pods = this.#auditNextPod(own, scenarios, cluster)
@@ -210,6 +217,21 @@ export class AuditRun {
 
   getUnevaluatedRules(object: ObjectId): readonly UnevaluatedRule[] {
     return this.#engineCounter.getUnevaluatedRules(object)
+  }
+
+  get #checksPodSecurity(): boolean {
+    const { includesPodSecurity = false, policies } = this.#config
+    return includesPodSecurity && (policies?.some(isPodSecurityLevel) ?? true)
+  }
+
+  #withPodSecurity(result: ObjectAuditResult, object: KubeObject, cluster: ClusterState): ObjectAuditResult {
+    if (!this.#checksPodSecurity) return result
+    const isSelected = ({ policy }: AuditFinding): boolean =>
+      policy === '' || (this.#config.policies?.includes(policy) ?? true)
+    return {
+      ...result,
+      findings: [...result.findings, ...auditPodSecurity(object, cluster).filter(isSelected)],
+    }
   }
 
   #auditNextPod(

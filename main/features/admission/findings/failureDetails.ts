@@ -34,10 +34,6 @@ export function findFailingService(findings: readonly Finding[]): LinkedObject |
   return service && { ...toLinkedObject(service), ...(finding?.id === 'service-missing' && { ref: null }) }
 }
 
-export function matchesAnything({ namespaces, hasClusterKinds }: MatchScope): boolean {
-  return namespaces?.length !== 0 || hasClusterKinds
-}
-
 /** Returns null if all namespaces are affected or the namespaces are unknown. */
 export function getAffectedNamespaces(scope: MatchScope): readonly string[] | null {
   if (!scope.hasNamespacedKinds) return []

@@ -1,6 +1,7 @@
 /** Classifies findings as active failures or risks, and describes the effect of each failure. */
 
 import type { Finding, FindingObject } from '#shared/admission/findings/types.ts'
+import { matchesAnything } from '#shared/admission/inventory/matchScope.ts'
 import type { BindingEntry } from '#shared/admission/inventory/policyInventory.ts'
 import type { CommandTarget } from '#shared/commands/index.ts'
 import type { FailureReport } from '#shared/ipc/index.ts'
@@ -13,7 +14,6 @@ import {
   findFailingService,
   formatBlockedTitle,
   getAffectedNamespaces,
-  matchesAnything,
   toLinkedObject,
 } from './failureDetails.ts'
 import { findUnverifiedWebhooks, findWebhookFailures } from './webhookFailures.ts'

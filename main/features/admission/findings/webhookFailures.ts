@@ -1,4 +1,5 @@
 import type { Finding } from '#shared/admission/findings/types.ts'
+import { getFailureEffect } from '#shared/admission/health/health.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { type CommandTarget, formatGatehouseCommand } from '#shared/commands/index.ts'
@@ -12,7 +13,6 @@ import {
   findFailingService,
   formatBlockedTitle,
   getAffectedNamespaces,
-  matchesAnything,
   toLinkedObject,
 } from './failureDetails.ts'
 
@@ -33,8 +33,7 @@ export function findWebhookFailures(
   const failOpenFindings = view.findings.filter(({ id }) => id === 'engine-fails-open')
   const failures = input.webhooks.webhooks.flatMap(entry => {
     const health = failingById.get(entry.id)
-    if (health === undefined || entry.webhook.rules.length === 0 || !matchesAnything(entry.matchScope))
-      return []
+    if (health === undefined || getFailureEffect(entry, health) === null) return []
     const { kind, ref, field = '' } = webhookRef(entry)
     const isAboutWebhook = ({ objects }: Finding): boolean =>
       objects.some(item => item.kind === kind && item.ref.name === ref.name && item.field?.startsWith(field))

@@ -69,11 +69,10 @@ export function violationHandlers(
         if (pendingState === null) return undefined
         const { getAll, getReported, ownerOf, audit: _audit, ...status } = pendingState
         pendingState = null
-        return {
-          ...status,
-          truncations: getAll().truncations,
-          counts: countResults(getAll(), getReported(), ownerOf),
-        }
+        const all = filterByScope(getAll(), scope)
+        const reported = filterByScope(getReported(), scope)
+        const counts = countResults(all, reported, ownerOf, scope.policies !== undefined)
+        return { ...status, truncations: all.truncations, counts }
       }
       return { nextValue, update: () => undefined, close: () => feed.close() }
     },

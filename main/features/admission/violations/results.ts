@@ -8,9 +8,9 @@ import type {
   ViolationScope,
   ViolationTruncation,
 } from '#shared/ipc/index.ts'
-import { compareNames, parseApiVersion } from '#shared/kube/index.ts'
+import { compareNames, omitUndefined, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, isViolation, ruleLabel } from '#shared/policy/audit/labels.ts'
-import { groupByOwner, type OwnerResolver } from '#shared/policy/audit/owners.ts'
+import { groupByOwner, type OwnerResolver, toPodRule } from '#shared/policy/audit/owners.ts'
 import { excludeAudited, type ReportedFindings } from '#shared/policy/audit/reported.ts'
 import { type AuditFinding, auditEffects, type UnevaluatedRule } from '#shared/policy/audit/types.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
@@ -211,15 +211,23 @@ export function countResults(
   all: Results,
   reportedOnly: Results,
   ownerOf: OwnerResolver,
+  isByNamespace = false,
 ): readonly ViolationCount[] {
   const counts = new Map<string, { -readonly [Key in keyof ViolationCount]: ViolationCount[Key] }>()
-  const getEntry = (kind: string, policy: string, namespace: string, binding: string | undefined) => {
-    const key = `${kind}/${namespace}/${policy}/${binding}`
+  const getEntry = (
+    kind: string,
+    policy: string,
+    namespace: string,
+    binding: string | undefined,
+    objectNamespace?: string,
+  ) => {
+    const key = `${kind}/${namespace}/${policy}/${binding}/${objectNamespace}`
     const entry = counts.get(key) ?? {
       kind,
       policy,
       namespace,
-      ...(binding === undefined ? {} : { binding }),
+      ...omitUndefined({ binding, objectNamespace }),
+      byEffect: {},
       count: 0,
       reported: 0,
       isPartial: false,
@@ -232,10 +240,15 @@ export function countResults(
     ['reported', reportedOnly],
   ] as const) {
     for (const row of groupByOwner(rows, ownerOf)) {
-      const { kind, policy, binding } = getSourceRule(row)
-      const entry = getEntry(kind, policy, policyNamespace(row), binding)
-      if (isViolation(row)) entry[field]++
-      else if (row.effect === 'unknown' || row.effect === 'error') entry.isPartial = true
+      const { kind, policy, rule, binding = isByNamespace ? toPodRule(rule) : undefined } = getSourceRule(row)
+      // A rule that was not evaluated has no object, and applies to every namespace.
+      const objectNamespace = isByNamespace && row.object.name !== '' ? row.object.namespace : undefined
+      const entry = getEntry(kind, policy, policyNamespace(row), binding, objectNamespace)
+      if (row.effect === 'unknown' || row.effect === 'error') entry.isPartial = true
+      if (!isViolation(row)) continue
+      entry[field]++
+      if (field === 'count')
+        entry.byEffect = { ...entry.byEffect, [row.effect]: (entry.byEffect[row.effect] ?? 0) + 1 }
     }
     // Gatekeeper truncated these constraints' violations, so the count is a lower bound.
     for (const { policy, binding } of truncations) {

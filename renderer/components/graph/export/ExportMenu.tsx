@@ -2,9 +2,7 @@ import type { ReactNode } from 'react'
 import { SaveMenu } from '#renderer/components/panels/SaveMenu.tsx'
 import { DropdownButton } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import type { PositionedGraph } from '../layout/useLayout.ts'
 import { drawPng } from './png.ts'
-import { drawSvg } from './svg.tsx'
 
 const formats = ['svg', 'png'] as const
 /** The limit of `diagnostics.saveImage`. */
@@ -13,15 +11,15 @@ const maxImageBytes = 9_000_000
 interface ExportMenuProps {
   readonly name: string
   readonly isDisabled: boolean
-  readonly getGraph: () => PositionedGraph | null
+  /** Returns null while the picture is loading. */
+  readonly draw: () => SVGSVGElement | null
 }
 
-/** Saves the whole graph, including the parts that are scrolled out of view, as an image. */
-export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): ReactNode {
+/** Saves a whole picture, including the parts that are scrolled out of view, as an image. */
+export function ExportMenu({ name, isDisabled, draw }: ExportMenuProps): ReactNode {
   const save = async (format: 'svg' | 'png', folder: string) => {
-    const graph = getGraph()
-    if (graph === null) throw new Error('The graph is still loading. Try again when it appears.')
-    const svg = drawSvg(graph)
+    const svg = draw()
+    if (svg === null) throw new Error('The graph is still loading. Try again when it appears.')
     const image =
       format === 'png' ? await drawPng(svg) : new Blob([new XMLSerializer().serializeToString(svg)])
     if (image.size > maxImageBytes)

@@ -1,8 +1,8 @@
 /**
- * Paints the output of `drawSvg` on a canvas. The content security policy does not let the page load an
+ * Paints the output of `drawSvg` or `drawElement` on a canvas. The content security policy does not let the page load an
  * SVG from a blob or data URL, which is the usual way to rasterize one.
  */
-import { fontFamily } from './svg.tsx'
+import { fontFamily } from './text.ts'
 
 /** Large graphs are scaled down to stay within the canvas and IPC message size limits. */
 const maxPixels = 24_000_000

@@ -3,13 +3,11 @@ import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { Tone } from '#renderer/components/ui/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { getEdgeLabels, routeGroupEdges } from '../flowNodes.tsx'
 import { type GroupLayout, nodeBox, type Size } from '../layout/geometry.ts'
 import type { PositionedGraph } from '../layout/useLayout.ts'
 import type { GraphGroup, GraphHeader, GraphNode, GraphStatus, Point } from '../model.ts'
-
-export const fontFamily = '"Inter Variable", Inter, system-ui, sans-serif'
+import { fitText, fontFamily, measureText } from './text.ts'
 
 const toneSymbols: Readonly<Record<Tone, string>> = { good: '●', warning: '▲', bad: '■', unknown: '◆' }
 
@@ -188,24 +186,4 @@ function TextLine({
       </text>
     )
   })
-}
-
-function fitText(text: string, font: string, width: number): string {
-  // XML cannot contain lone surrogates or these two noncharacters.
-  const safeText = escapeHidden(text.slice(0, 300))
-    .toWellFormed()
-    .replace(/[\ufffe\uffff]/g, '\ufffd')
-  if (measureText(safeText, font) <= width) return safeText
-  const characters = [...safeText]
-  while (characters.length > 0 && measureText(`${characters.join('')}…`, font) > width) characters.pop()
-  return characters.length === 0 ? '' : `${characters.join('')}…`
-}
-
-let measureContext: OffscreenCanvasRenderingContext2D | null = null
-
-function measureText(text: string, font: string): number {
-  measureContext ??= new OffscreenCanvas(1, 1).getContext('2d')
-  if (measureContext === null) return text.length * 7
-  measureContext.font = font
-  return measureContext.measureText(text).width
 }

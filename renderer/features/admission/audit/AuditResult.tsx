@@ -2,15 +2,8 @@ import type { ReactNode } from 'react'
 import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import type { AuditView, ViolationScope } from '#shared/ipc/index.ts'
 import { getEngineGaps } from '#shared/policy/audit/export.ts'
-import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
-import { formatGaps } from '../gaps.ts'
 import styles from './Audit.module.css'
-import {
-  describeDraftEffect,
-  formatAuditProgress,
-  formatPartialProgress,
-  getCombinedTotals,
-} from './auditSummary.ts'
+import { describeDraftEffect, formatAuditProgress, getCombinedTotals } from './auditSummary.ts'
 import { ComparisonResult } from './ComparisonResult.tsx'
 import type { AuditRun } from './runs.ts'
 import { Violations } from './Violations.tsx'
@@ -46,7 +39,7 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
       {error !== null && (
         <Banner tone="bad">{`The audit’s results are not available. ${error.message}`}</Banner>
       )}
-      {view !== null && <AuditNotices view={view} />}
+      {view?.error !== undefined && <Banner tone="bad">{`The audit failed: ${view.error.message}`}</Banner>}
       {!run?.request.compare && (
         <Violations
           scope={view === null ? scope : { ...scope, run: view.runId }}
@@ -57,34 +50,6 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
     </section>
   )
 }
-
-function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
-  const engineErrors = (view.engines?.gaps ?? []).map(message => ({ kind: 'denied' as const, message }))
-  const loadErrors = formatGaps([...view.gaps, ...engineErrors])
-  const visibleErrors =
-    loadErrors.length > maxVisibleErrors
-      ? [...loadErrors.slice(0, maxVisibleErrors), `${loadErrors.length - maxVisibleErrors} more`]
-      : loadErrors
-  const omissionNotes = describeOmittedFindings(getCombinedTotals(view))
-  return (
-    <>
-      {view.error !== undefined && <Banner tone="bad">{`The audit failed: ${view.error.message}`}</Banner>}
-      {view.state === 'cancelled' && (
-        <Banner tone="unknown">
-          {`The audit was canceled ${formatPartialProgress(view)}. The results, including saved files, are marked incomplete.`}
-        </Banner>
-      )}
-      {loadErrors.length > 0 && (
-        <Banner tone="unknown">
-          The results are incomplete. Could not check: {visibleErrors.join(' · ')}
-        </Banner>
-      )}
-      {omissionNotes.length > 0 && <Banner tone="unknown">{omissionNotes.join(' ')}</Banner>}
-    </>
-  )
-}
-
-const maxVisibleErrors = 6
 
 const stateLabels = {
   loading: 'Loading policies and counting objects…',
@@ -111,7 +76,7 @@ function Progress({ view, isDraft, hasError, endedAt }: ProgressProps) {
   return (
     <div className={styles.progress}>
       <span className="strong" role="status">
-        {stateLabels[view.state]}
+        {view.state === 'done' && view.gaps.length > 0 ? 'Incomplete' : stateLabels[view.state]}
       </span>
       {isRunning && (
         <progress

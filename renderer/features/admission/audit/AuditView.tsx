@@ -7,10 +7,11 @@ import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { type AuditParams, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { podSecurityKind } from '#shared/policy/catalog/types.ts'
 import { AuditResult } from './AuditResult.tsx'
 import { isAuditRunning } from './auditSummary.ts'
 import { DraftTools } from './DraftTools.tsx'
-import { cancelAudit, startAudit, useAuditRun } from './runs.ts'
+import { cancelAudit, getPoliciesRunKey, startAudit, useAuditRun } from './runs.ts'
 
 export interface AuditViewProps extends ContextProps {
   readonly params: AuditParams
@@ -21,6 +22,7 @@ export function AuditView({ context, params }: AuditViewProps) {
   const { draft, compare = false } = params
   const runKey = `${context} ${compare ? 'comparison' : 'view'}`
   const run = useAuditRun(runKey)
+  const policiesRun = useAuditRun(getPoliciesRunKey(context))
   const updateParams = (patch: Partial<AuditParams>) => {
     const isTyping = draft !== null && typeof patch.draft === 'string'
     navigate(urlFor.audit(context, { ...params, ...patch }), { replace: isTyping })
@@ -53,7 +55,11 @@ export function AuditView({ context, params }: AuditViewProps) {
         detail="See which denials, warnings and mutations the draft would add or remove. Nothing is applied to the cluster."
       />
     ) : (
-      <AuditResult scope={scope} run={run} isStale={isStale} />
+      <AuditResult
+        scope={scope}
+        run={run ?? (policiesRun?.view?.error || policiesRun?.error ? null : policiesRun)}
+        isStale={isStale}
+      />
     )
   return (
     <div className={viewStyles.view}>
@@ -119,6 +125,7 @@ function toAuditRequest(context: ContextId, params: AuditParams): AuditRequest {
     ...(policies.length === 0 ? {} : { policies: [...policies] }),
     ...(namespaces.length === 0 ? {} : { namespaces: [...namespaces] }),
     ...(draft === null ? {} : { draft }),
+    ...(draft === null && !compare && { includesPodSecurity: true }),
   }
 }
 
@@ -134,9 +141,10 @@ function AuditFilters({ context, params, onChange }: AuditFiltersProps) {
     () =>
       (catalog?.policies ?? [])
         .filter(({ supportedTools, bindings }) => supportedTools.includes('audit') && bindings.length > 0)
+        .filter(({ kind }) => kind !== podSecurityKind || (!params.compare && params.draft === null))
         .map(({ kind, name }) => (params.compare ? `${kind}/${name}` : name))
         .sort(),
-    [catalog, params.compare],
+    [catalog, params.compare, params.draft],
   )
   const unreadableSources = catalog?.sources.filter(({ state }) => state === 'unreadable') ?? []
   return (

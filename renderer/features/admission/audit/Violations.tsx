@@ -1,15 +1,16 @@
 import { type ReactNode, useState } from 'react'
 import { effectDisplay } from '#renderer/components/problems/ViolationLine.tsx'
-import { Banner, Button, EmptyState, Icon, NoMatches, Select } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, Icon, NoMatches, Select } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { AuditView, ViolationQuery, ViolationScope, ViolationsView } from '#shared/ipc/index.ts'
-import { formatTruncationNotice } from '#shared/policy/audit/labels.ts'
 import { auditEffects } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Audit.module.css'
+import { getAuditCaveats } from './auditCaveats.ts'
 import { auditChanges, changeLabels, describeDraftEffect, getCombinedTotals } from './auditSummary.ts'
 import { SaveMenu } from './SaveMenu.tsx'
 import { getDefaultSort, ViolationTable, type ViolationTableProps } from './ViolationTable.tsx'
@@ -37,19 +38,23 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
   if (view === null || params === null) return <EmptyState title="Loading…" />
   // Changing the key remounts the table, so a new filter starts scrolled to the top.
   const tableKey = JSON.stringify({ ...params.query, start: 0, count: 0, sort: null })
+  const caveats = <CaveatChip caveats={getAuditCaveats(audit, view)} />
   return (
     <>
-      <SourceNotices view={view} />
       {audit?.state === 'done' && Boolean(view.byChange.new || view.byChange.gone) && (
         <p className={styles.progress}>{describeDraftEffect(view)}</p>
       )}
       {view.total === 0 ? (
-        <NoResults view={view} audit={audit} isDraft={isDraft} />
+        <>
+          <NoResults view={view} audit={audit} isDraft={isDraft} />
+          <div className="action-row">{caveats}</div>
+        </>
       ) : (
         <div className={viewStyles.toolbar}>
           <Filters view={view} query={query} onChange={updateQuery} />
           <span className={viewStyles.gap} />
           {view.isLoading && <span className={viewStyles.hint}>Loading reports…</span>}
+          {caveats}
           <SaveMenu
             tableId={view.id}
             runId={audit === null || audit.state === 'invalid' ? undefined : audit.runId}
@@ -71,28 +76,6 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
           }}
         />
       )}
-    </>
-  )
-}
-
-function SourceNotices({ view }: { readonly view: ViolationsView }): ReactNode {
-  const { gaps: loadErrors, truncations, run } = view
-  const [first, ...others] = truncations
-  const truncationMessages = [
-    first && formatTruncationNotice(first),
-    others.length > 0 && `Results are also incomplete for ${pluralize(others.length, 'more constraint')}.`,
-    run === null && 'Run an audit to list all of them.',
-  ]
-  const overflowNote =
-    loadErrors.length > 3
-      ? [`${pluralize(loadErrors.length - 3, 'more kind')} could not be fully loaded.`]
-      : []
-  return (
-    <>
-      {loadErrors.length > 0 && (
-        <Banner tone="unknown">{[...loadErrors.slice(0, 3), ...overflowNote].join(' ')}</Banner>
-      )}
-      {first !== undefined && <Banner tone="unknown">{truncationMessages.filter(Boolean).join(' ')}</Banner>}
     </>
   )
 }
@@ -183,7 +166,8 @@ function NoResults({
   if (totals.findings > 0) return <EmptyState title="No results for the selected policies and namespaces" />
   const policyCount = audit.policies + (audit.engines?.policies ?? 0)
   const isComplete =
-    audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.truncations.length === 0
+    audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.truncations.length ===
+      0 && !audit.skipsSecrets
   const summary = isDraft ? describeDraftEffect(totals) : 'No violations found.'
   if (policyCount === 0)
     return isComplete ? (

@@ -2,6 +2,7 @@ import { create } from 'zustand'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { AuditRequest, AuditView } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { isAuditRunning } from './auditSummary.ts'
 
 /** An audit and its results so far. It outlives the view that started it. */
@@ -18,6 +19,9 @@ export interface AuditRun {
 const maxRuns = 6
 const streams = new Map<string, ReturnType<typeof engine.openStream<'admission.audit'>>>()
 const useRunStore = create<Readonly<Record<string, AuditRun | null>>>()(() => ({}))
+
+/** The key of the audit that the Policies view starts. */
+export const getPoliciesRunKey = (context: ContextId): string => `${context} policies`
 
 /** Returns the run that `startAudit` started with this key, or null if there is none. */
 export function useAuditRun(key: string): AuditRun | null {

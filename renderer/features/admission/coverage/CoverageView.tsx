@@ -2,12 +2,14 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { Matrix } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Button, EmptyState, NoMatches } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
@@ -48,7 +50,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
   }
   return (
     <div className={viewStyles.view}>
-      <SourceBanners context={context} sources={sources} error={error} />
+      <ConnectionBanners context={context} sources={sources} error={error} />
       <div className={viewStyles.toolbar}>
         <TextFilter label="Filter coverage" value={text} onChange={setText} />
         <ChoiceFilter
@@ -66,6 +68,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
         />
         {namespace !== '' && <Button onPress={() => openNamespace('')}>Show matrix</Button>}
         <span className={viewStyles.gap} />
+        <CaveatChip caveats={getSourceCaveats(sources)} />
         <CsvMenu name="coverage" getTable={() => ({ rows: toCsvRows(allRows, namespaces), gaps })} />
       </div>
       {rows.length === 0 ? (

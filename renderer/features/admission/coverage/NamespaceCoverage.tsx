@@ -1,7 +1,9 @@
 import { type ReactNode, useMemo } from 'react'
 import { Section } from '#renderer/components/ui/index.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import { formatAddress } from '#renderer/routing/index.ts'
 import { notInSnapshotReason } from '#shared/errors/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
@@ -20,20 +22,20 @@ export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): 
     const { name, labels } = toCatalogNamespace(object)
     return { name, labels: textAt(object, 'status', 'phase') === notInSnapshotReason ? null : labels }
   }, [object])
-  const link = (
-    <a href={formatAddress({ view: 'coverage', context, namespace: namespace.name })}>Open in Coverage</a>
+  const policySources = sources.filter(({ kind }) => kind !== 'Namespace')
+  const actions = (
+    <>
+      <CaveatChip caveats={getSourceCaveats(policySources)} />
+      <a href={formatAddress({ view: 'coverage', context, namespace: namespace.name })}>Open in Coverage</a>
+    </>
   )
   return (
-    <Section title="Policies and webhooks" actions={link}>
+    <Section title="Policies and webhooks" actions={actions}>
       {rows === null ? (
         <p className="note-text">{error?.message ?? 'Loading policies…'}</p>
       ) : (
         <>
-          <SourceBanners
-            context={context}
-            sources={sources.filter(({ kind }) => kind !== 'Namespace')}
-            error={error}
-          />
+          <ConnectionBanners context={context} sources={policySources} error={error} />
           <CoverageList key={namespace.name} {...{ context, rows, namespace }} limit={10} />
         </>
       )}

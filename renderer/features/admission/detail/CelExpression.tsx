@@ -1,4 +1,6 @@
+import type { ReactNode } from 'react'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
+import { formatCel, type Piece } from '#shared/admission/model/celFormat.ts'
 import { type Token, tokenizeCel } from '#shared/admission/model/celTokens.ts'
 import {
   parseTypeWarning,
@@ -15,20 +17,13 @@ export interface CelExpressionProps {
   readonly warnings?: readonly TypeWarning[]
 }
 
-/** A syntax-highlighted CEL expression. Type-checking issues are marked and listed below it. */
+/** A formatted and highlighted CEL expression. Type-checking issues are marked and listed below it. */
 export function CelExpression({ expression, label, warnings = [] }: CelExpressionProps) {
   const issues = warnings.flatMap(parseTypeWarning)
   return (
     <div className={issues.length > 0 ? styles.warned : undefined}>
       <section className={styles.block} aria-label={label}>
-        <pre className={styles.code}>
-          {markTokens(expression, issues).map(({ token, isMarked }, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: tokens have no stable ID
-            <span key={index} className={`${styles[token.type] ?? ''} ${isMarked ? styles.marked : ''}`}>
-              {token.text}
-            </span>
-          ))}
-        </pre>
+        <pre className={styles.code}>{formatCel(markTokens(expression, issues)).map(renderPiece)}</pre>
       </section>
       {issues.map(issue => (
         <div key={`${issue.line}:${issue.column}:${issue.message}`} className={styles.warning}>
@@ -43,13 +38,21 @@ export function CelExpression({ expression, label, warnings = [] }: CelExpressio
   )
 }
 
+function renderPiece(piece: Piece<MarkedToken>, index: number): ReactNode {
+  if (typeof piece === 'string') return piece
+  return (
+    <span key={index} className={`${styles[piece.type] ?? ''} ${piece.isMarked ? styles.marked : ''}`}>
+      {piece.text}
+    </span>
+  )
+}
+
 function formatLocation({ line, column, kinds }: TypeDiagnostic): string {
   const position = line === 0 ? '' : ` · line ${line}, column ${column}`
   return `${kinds.length === 0 ? '' : ` · for ${kinds.join(', ')}`}${position}`
 }
 
-interface MarkedToken {
-  readonly token: Token
+interface MarkedToken extends Token {
   readonly isMarked: boolean
 }
 
@@ -65,7 +68,7 @@ function markTokens(expression: string, issues: readonly TypeDiagnostic[]): read
   let shouldMarkNext = false
   for (const token of tokenizeCel(expression.trimEnd())) {
     const hasIssue = positions.some(position => position >= offset && position < offset + token.text.length)
-    marked.push({ token, isMarked: hasIssue || shouldMarkNext })
+    marked.push({ ...token, isMarked: hasIssue || shouldMarkNext })
     shouldMarkNext = hasIssue && token.text === '.'
     offset += token.text.length
   }

@@ -18,13 +18,12 @@ export interface FindingListProps {
   readonly selectedKey: string
   readonly onSelect: (key: string) => void
   /** Notes about skipped checks, shown below the list. */
-  readonly notes: readonly string[]
-  /** Rendered below the notes. */
+  /** Rendered below the list. */
   readonly action: ReactNode
 }
 
 /** Lists findings, grouped by severity. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
-export function FindingList({ findings, selectedKey, onSelect, notes, action }: FindingListProps) {
+export function FindingList({ findings, selectedKey, onSelect, action }: FindingListProps) {
   const listRef = useRef<HTMLDivElement>(null)
   const shouldFocusRef = useRef(false)
   useEffect(() => {
@@ -77,13 +76,6 @@ export function FindingList({ findings, selectedKey, onSelect, notes, action }: 
           </div>
         ))}
       </div>
-      {notes.length > 0 && (
-        <ul className={styles.notes} aria-label="Not checked">
-          {notes.map(note => (
-            <li key={note}>{note}</li>
-          ))}
-        </ul>
-      )}
       <div className={styles.listAction}>{action}</div>
     </div>
   )

@@ -8,10 +8,12 @@ import {
   SplitPane,
   Tabs,
 } from '#renderer/components/ui/index.ts'
+import { type Caveat, CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
@@ -24,7 +26,6 @@ import { mergeFindings } from '#shared/policy/findings/view.ts'
 import { Engines } from './Engines.tsx'
 import { FindingDetail } from './FindingDetail.tsx'
 import { FindingList } from './FindingList.tsx'
-import styles from './Findings.module.css'
 import {
   countBySeverity,
   type FindingFilter,
@@ -57,14 +58,13 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
   if (value === null || admission === null) {
     return <LoadingOrError noun="findings" loadingTitle="Checking admission configuration…" error={error} />
   }
-  // If nothing was loaded, each tab's empty state lists the load errors instead of a banner.
-  const isEmpty = value.webhooks.length + value.policies.length + value.findings.length === 0
-  const sources = value.sources.filter(
-    ({ state }) => state === 'stale' || (state === 'unreadable' && !isEmpty),
-  )
   return (
     <div className={viewStyles.view}>
-      <SourceBanners context={context} sources={sources} error={error} />
+      <ConnectionBanners
+        context={context}
+        sources={value.sources.filter(({ state }) => state === 'stale')}
+        error={error}
+      />
       <Tabs
         label="Findings sections"
         items={[
@@ -132,7 +132,6 @@ function FindingsTab({ context, result, selectedKey, hasCrdGaps, saveMenu }: Fin
               findings={rows}
               selectedKey={selected.key}
               onSelect={select}
-              notes={getScopeNotes(result)}
               action={<ReadSecretsButton context={context} result={result} />}
             />
           }
@@ -179,23 +178,21 @@ function Toolbar({ result, filter, onChange, saveMenu }: ToolbarProps) {
       )}
       <span className={viewStyles.gap} />
       <span className={viewStyles.hint}>{formatProgress(result)}</span>
+      <CaveatChip caveats={getCaveats(result)} />
       {saveMenu}
     </div>
   )
 }
 
-/** Returns notes about which checks ran and which were skipped or incomplete. */
-function getScopeNotes(result: FindingsResult): readonly string[] {
+/** Which checks ran, and which were skipped or incomplete. */
+function getCaveats(result: FindingsResult): readonly Caveat[] {
   const { notes, omitted, sources } = result
   const extraChecks = formatExtraChecks(result)
-  const notServed = sources.filter(({ state }) => state === 'notServed').map(({ kind }) => kind)
+  const omittedNote = `${omitted} more findings are not shown. None is more severe than the findings in this list.`
   return [
-    ...(omitted > 0
-      ? [`${omitted} more findings are not shown. None is more severe than the findings in this list.`]
-      : []),
-    ...(extraChecks === '' ? [] : [extraChecks]),
-    ...notes,
-    ...(notServed.length > 0 ? [`The API server does not serve ${notServed.join(', ')}.`] : []),
+    ...getSourceCaveats(sources),
+    ...[...(omitted > 0 ? [omittedNote] : []), ...notes].map(text => ({ type: 'gap', text }) as const),
+    ...(extraChecks === '' ? [] : [{ type: 'assumption', text: extraChecks } as const]),
   ]
 }
 
@@ -218,19 +215,13 @@ function NoFindings({ context, result, hasCrdGaps, saveMenu }: Omit<FindingsTabP
     <EmptyState
       tone={hasCrdGaps || result.webhookGaps?.length ? 'unknown' : 'good'}
       title="No findings"
-      actions={<ReadSecretsButton context={context} result={result} />}
-      detail={
+      actions={
         <>
-          Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates
-          automatically.{' '}
-          {getScopeNotes(result).map(note => (
-            <span key={note} className={styles.note}>
-              {' '}
-              {note}{' '}
-            </span>
-          ))}
+          <CaveatChip caveats={getCaveats(result)} />
+          <ReadSecretsButton context={context} result={result} />
         </>
       }
+      detail="Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates automatically."
     />
   )
 }

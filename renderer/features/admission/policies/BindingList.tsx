@@ -16,7 +16,7 @@ import styles from '../detail/Detail.module.css'
 import { ProblemChips } from '../detail/ProblemList.tsx'
 import { RuleMatrix } from '../detail/RuleMatrix.tsx'
 import { namespaceRef } from '../namespaceRef.ts'
-import { formatBindingScope } from './bindingGroup.ts'
+import { formatBindingScope } from './policyPaths.ts'
 
 const maxLinks = 12
 const titlesByRole: Readonly<Record<string, string>> = { Constraint: 'Constraints', Rule: 'Scopes' }

@@ -1,24 +1,24 @@
-import { type ReactNode, useCallback, useMemo } from 'react'
-import { LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
-import { NoMatches, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
-import { isStale } from '#renderer/components/view/isStale.ts'
+import { type ReactNode, useMemo, useState } from 'react'
+import { NoMatches, SplitPane, useDelay } from '#renderer/components/ui/index.ts'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
-import { Status } from '#renderer/components/view/Status.tsx'
+import { ConnectionBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
+import { formatAddress, urlFor } from '#renderer/routing/index.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
-import { type ContextId, isLoading } from '#shared/kube/index.ts'
+import { isLoading } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { useUrlSelection } from '../useUrlSelection.ts'
 import { PolicyDetail } from './PolicyDetail.tsx'
+import { PolicyFooter } from './PolicyFooter.tsx'
+import { PolicyTable } from './PolicyTable.tsx'
 import { PolicyToolbar } from './PolicyToolbar.tsx'
-import { usePolicyResults } from './PolicyViolations.tsx'
-import { buildPolicyRows, buildPolicyTable, filterRows, noFilter, type PolicyRow } from './policyRows.ts'
+import { buildPolicyListings } from './policyListings.ts'
+import { buildPolicyRows, filterRows, noFilter, type PolicyRow } from './policyRows.ts'
+import { usePolicyAudit } from './usePolicyAudit.ts'
 
 interface PoliciesViewProps extends ContextProps {
   readonly selection?: PolicySelection | undefined // The policy or binding named in the URL.
@@ -26,7 +26,6 @@ interface PoliciesViewProps extends ContextProps {
 
 /** How long to wait for all kinds before showing the policies that have loaded. */
 const maxWaitMs = 3000
-const defaultSort = { column: 'Status', descending: false }
 
 /** The policies of all engines as a table, with the details of the selected policy below. */
 export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNode {
@@ -45,13 +44,8 @@ export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNo
         />
       ) : (
         <>
-          <SourceBanners context={context} sources={value.sources} error={error} />
-          <PolicyBody
-            context={context}
-            catalog={value}
-            urlSelection={selection}
-            isOutdated={isStale(value.sources, error)}
-          />
+          <ConnectionBanners context={context} sources={value.sources} error={error} />
+          <PolicyBody context={context} catalog={value} urlSelection={selection} />
         </>
       )}
     </div>
@@ -87,21 +81,31 @@ function formatSelection({ policy, binding }: PolicySelection): string {
 interface PolicyBodyProps extends ContextProps {
   readonly urlSelection: PolicySelection | undefined
   readonly catalog: PolicyCatalog
-  readonly isOutdated: boolean
 }
 
-function PolicyBody({ context, catalog, urlSelection, isOutdated }: PolicyBodyProps): ReactNode {
-  const results = usePolicyResults(context)
-  const allRows = useMemo(() => buildPolicyRows(catalog, results, isOutdated), [catalog, results, isOutdated])
+function PolicyBody({ context, catalog, urlSelection }: PolicyBodyProps): ReactNode {
+  const listings = useMemo(() => buildPolicyListings(catalog), [catalog])
+  const audit = usePolicyAudit(context, catalog, listings)
+  const allRows = useMemo(() => buildPolicyRows(listings, audit.results), [listings, audit.results])
   const urlRowKey = urlSelection && findRowKey(allRows, urlSelection)
   const [{ filter, selectedKey }, updateSelection] = useUrlSelection(
     urlRowKey,
     noFilter,
     urlFor.policies(context),
   )
-  const rows = useMemo(() => filterRows(allRows, filter, catalog.namespaces), [allRows, filter, catalog])
-  const isNarrow = !useMinWidth(1200)
-  const table = useMemo(() => buildPolicyTable(rows, isNarrow), [rows, isNarrow])
+  const [isUnfolded, setIsUnfolded] = useState(false)
+  const matching = useMemo(() => filterRows(allRows, filter, catalog.namespaces), [allRows, filter, catalog])
+  const unused = matching.filter(({ isUnused }) => isUnused)
+  // A search or a link must find an unused policy too.
+  const showsUnused =
+    isUnfolded ||
+    filter.text !== '' ||
+    unused.length === matching.length ||
+    unused.some(({ key }) => key === selectedKey)
+  const rows = useMemo(
+    () => matching.filter(({ isUnused }) => showsUnused || !isUnused),
+    [matching, showsUnused],
+  )
   const activeRow = rows.find(({ key }) => key === selectedKey) ?? rows[0]
   const activeKey = activeRow?.key ?? ''
   // The table tracks its own active row, so move it only if the URL or a filter changed the selection.
@@ -110,13 +114,10 @@ function PolicyBody({ context, catalog, urlSelection, isOutdated }: PolicyBodyPr
   const urlRowIndex = urlSelection && rows.findIndex(row => row.key === activeKey)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new filter or URL scrolls to the row again
   const reveal = useMemo(() => ({ key: keyToReveal ?? '' }), [keyToReveal, filter, urlSelection, urlRowIndex])
-  const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
-    (row, column) => {
-      const status = column.name === 'Status' ? allRows.find(item => item.key === row.key)?.status : undefined
-      return status && <Status {...status} />
-    },
-    [allRows],
-  )
+  const toggleUnused = (): void => {
+    setIsUnfolded(!showsUnused)
+    updateSelection({ selectedKey: showsUnused ? null : (unused[0]?.key ?? null) })
+  }
   return (
     <>
       {urlSelection && urlRowKey === null && (
@@ -131,7 +132,7 @@ function PolicyBody({ context, catalog, urlSelection, isOutdated }: PolicyBodyPr
         <HiddenPoliciesNotice
           context={context}
           namespace={filter.namespace}
-          count={filterRows(allRows, { ...filter, namespace: '' }, null).length - rows.length}
+          count={filterRows(allRows, { ...filter, namespace: '' }, null).length - matching.length}
         />
       )}
       {activeRow === undefined ? (
@@ -146,22 +147,24 @@ function PolicyBody({ context, catalog, urlSelection, isOutdated }: PolicyBodyPr
           label="Resize details pane"
           initialPercent={50}
           first={
-            <LocalTable
-              {...{ context, ...table, initialSort: defaultSort, reveal, renderCell }}
-              label="Policies"
-              onActiveChange={row =>
-                row &&
-                (urlSelection === undefined || row.key !== activeKey) &&
-                updateSelection({ selectedKey: row.key })
-              }
-              onOpen={row => openPolicy(context, allRows.find(item => item.key === row.key)?.policy)}
-            />
+            <>
+              <PolicyTable
+                {...{ context, rows, reveal }}
+                namespaces={catalog.namespaces}
+                onSelect={key => key !== activeKey && updateSelection({ selectedKey: key })}
+              />
+              <PolicyFooter
+                {...{ audit, showsUnused }}
+                unusedCount={unused.length}
+                sources={catalog.sources}
+                onToggle={toggleUnused}
+              />
+            </>
           }
           second={
             <PolicyDetail
-              {...{ context, results }}
-              policy={catalog.policies.find(({ id }) => id === activeRow.policy.id) ?? activeRow.policy}
-              constraint={activeKey === activeRow.policy.id ? undefined : activeRow.policy.bindings[0]}
+              {...{ context, audit }}
+              row={activeRow}
               namespaces={catalog.namespaces}
               selection={urlRowKey ? urlSelection : undefined}
             />
@@ -188,10 +191,4 @@ function HiddenPoliciesNotice({ context, namespace, count }: HiddenPoliciesNotic
       {text} <a href={formatAddress({ view: 'coverage', context, namespace })}>See why in Coverage</a>
     </p>
   )
-}
-
-function openPolicy(context: ContextId, policy: CatalogPolicy | undefined): void {
-  const binding = policy?.bindings[0]
-  const ref = binding?.caption === 'Constraint' ? binding.ref : (policy?.ref ?? binding?.ref)
-  if (ref) navigate(urlFor.object(context, ref))
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { showRollout } from '#renderer/components/panels/rollout.ts'
 import { Banner, Button, DefinitionList, ScrollRegion, Section } from '#renderer/components/ui/index.ts'
@@ -11,81 +11,59 @@ import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import { toResource } from '#shared/kube/index.ts'
 import { actionsOf } from '#shared/policy/catalog/catalog.ts'
-import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { isActionable } from '#shared/policy/catalog/enforcement.ts'
+import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { hasRollout, toRolloutPolicy } from '#shared/policy/rollout/types.ts'
 import detailStyles from '../detail/Detail.module.css'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { getExampleRequests } from '../trace/ruleRequests.ts'
 import { useCanWrite } from '../useCanWrite.ts'
-import { BindingGraph } from './BindingGraph.tsx'
 import { BindingList, ResourceRules, toDefinitions } from './BindingList.tsx'
 import styles from './Policies.module.css'
 import { PolicyCounts } from './PolicyCounts.tsx'
+import { PolicyGraph } from './PolicyGraph.tsx'
 import { PolicyRules } from './PolicyRules.tsx'
 import { PolicyViolations } from './PolicyViolations.tsx'
-import type { PolicyResults } from './violations.ts'
+import type { PolicyRow } from './policyRows.ts'
+import type { PolicyAudit } from './usePolicyAudit.ts'
+
+/** Leaves room for the heading above a rule that the URL selects. */
+const ruleMarginPx = 28
 
 interface PolicyDetailProps extends ContextProps {
-  readonly policy: CatalogPolicy
+  readonly row: PolicyRow
   readonly namespaces: PolicyCatalog['namespaces']
-  readonly results: PolicyResults | null
+  readonly audit: PolicyAudit
   /** The binding and rules that the URL selects. */
   readonly selection: PolicySelection | undefined
-  readonly constraint: CatalogBinding | undefined
 }
 
-export function PolicyDetail({
-  context,
-  policy,
-  namespaces,
-  results,
-  selection,
-  constraint,
-}: PolicyDetailProps): ReactNode {
+export function PolicyDetail({ context, row, namespaces, audit, selection }: PolicyDetailProps): ReactNode {
+  const { policy, summary } = row
   const scroller = useRef<HTMLElement>(null)
-  const viewKey = `${constraint?.id ?? policy.id} ${JSON.stringify(selection)}`
-  const [graphSelection, setGraphSelection] = useState<{
-    readonly viewKey: string
-    readonly node: string | null
-  } | null>(null)
-  const bindingId = constraint?.id ?? selection?.binding
-  const node =
-    graphSelection?.viewKey === viewKey ? graphSelection.node : bindingId ? `binding ${bindingId}` : null
+  const viewKey = `${row.key} ${JSON.stringify(selection)}`
   // biome-ignore lint/correctness/useExhaustiveDependencies: reset the scroll position whenever the selection changes
   useLayoutEffect(() => {
     scroller.current?.scrollTo(0, 0)
-    scroller.current?.querySelector('[data-marked-rule]')?.scrollIntoView({ block: 'nearest' })
+    const rule = scroller.current?.querySelector<HTMLElement>('[data-marked-rule]')
+    if (rule) scroller.current?.scrollTo(0, rule.offsetTop - ruleMarginPx)
   }, [viewKey])
-  const problems = [
-    ...policy.problems.map(problem => ({ ...problem, key: `${problem.id} ${problem.detail}` })),
-    ...policy.bindings.flatMap(({ id, name, caption, problems }) =>
-      problems.map(problem => ({
-        ...problem,
-        key: `${id} ${problem.id} ${problem.label}`,
-        title: `${caption} ${name}: ${problem.title}`,
-      })),
-    ),
-  ]
   const traceLinks = <RequestLinks context={context} rules={policy.resourceRules} />
   return (
     <>
-      <Header context={context} policy={policy} constraint={constraint} />
-      <ScrollRegion ref={scroller} className={styles.scroller} aria-label="Policy details">
-        {problems.map(({ key, title, detail, ...finding }) => (
-          <Banner key={key} tone={toneOfFinding(finding)}>
-            {`${title}. ${detail}`}
-          </Banner>
-        ))}
+      <Header context={context} row={row} />
+      <ScrollRegion ref={scroller} className={detailStyles.scroller} aria-label="Policy details">
+        {summary !== '' && <p className={styles.summary}>{summary}</p>}
         {policy.bindings.length > 0 && (
-          <BindingGraph
-            {...{ context, policy, namespaces, results }}
-            selected={node}
-            onSelect={next => setGraphSelection({ viewKey, node: next })}
-          />
+          <PolicyGraph key={row.key} {...{ context, policy, namespaces, audit }} />
         )}
+        <Problems row={row} />
         <div className={styles.columns}>
-          <div className="stack gap-4">
+          <div className={styles.rules}>
             <PolicyRules policy={policy} highlightedPaths={selection?.rules ?? []} />
+          </div>
+          <div className="stack gap-4">
+            <PolicyViolations {...{ context, row, audit }} />
             {policy.resourceRules.length > 0 && (
               <Section title="Match">
                 <ResourceRules name={policy.name} source={policy} />
@@ -96,13 +74,12 @@ export function PolicyDetail({
             )}
           </div>
           <div className="stack gap-4">
-            <PolicyViolations {...{ context, policy, results }} constraint={constraint?.name} />
             <PolicyCounts context={context} id={policy.id} />
             <RelatedObjects context={context} policy={policy} />
             <BindingList
               {...{ context, namespaces }}
               bindings={policy.bindings}
-              selected={node?.replace(/^\w+ /, '')}
+              selected={selection?.binding}
             />
           </div>
         </div>
@@ -111,7 +88,39 @@ export function PolicyDetail({
   )
 }
 
-function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
+/** Problems that need action are banners. The graph and the rules already show the others. */
+function Problems({ row: { policy, isUnused } }: Pick<PolicyDetailProps, 'row'>): ReactNode {
+  const problems = [
+    ...policy.problems.map(problem => ({ ...problem, key: `${problem.id} ${problem.detail}` })),
+    ...policy.bindings.flatMap(({ id, name, caption, problems }) =>
+      problems.map(problem => ({
+        ...problem,
+        key: `${id} ${problem.id} ${problem.label}`,
+        title: `${caption} ${name}: ${problem.title}`,
+      })),
+    ),
+  ]
+  return problems
+    .filter(({ id }) => id !== 'reaches-nothing')
+    .map(problem => {
+      const text = `${problem.title}. ${problem.detail}`
+      if (isActionable(problem) && !isUnused)
+        return (
+          <Banner key={problem.key} tone={toneOfFinding(problem)}>
+            {text}
+          </Banner>
+        )
+      return (
+        problem.id !== 'type-warnings' && (
+          <p key={problem.key} className={styles.summary}>
+            {text}
+          </p>
+        )
+      )
+    })
+}
+
+function RelatedObjects({ context, policy }: ContextProps & { readonly policy: CatalogPolicy }): ReactNode {
   return [...Map.groupBy(policy.related ?? [], ({ role }) => role)].map(([role, objects]) => (
     <Section key={role} title={role === 'Exception' ? 'Exceptions' : role}>
       <ul className="spaced-column">
@@ -126,10 +135,9 @@ function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' |
   ))
 }
 
-type HeaderProps = Pick<PolicyDetailProps, 'context' | 'policy' | 'constraint'>
-
-function Header({ context, policy, constraint }: HeaderProps): ReactNode {
-  const { id, name, kind, ref, supportedTools, resourceRules } = policy
+function Header({ context, row }: Pick<PolicyDetailProps, 'context' | 'row'>): ReactNode {
+  const { name, policy, constraint } = row
+  const { id, kind, ref, supportedTools, resourceRules } = policy
   const canEdit = useCanWrite(context, ref, ['patch', 'update'])
   const [request] = getExampleRequests(resourceRules, useDiscovery(context), 1)
   const query: Partial<AdmissionQuery> = {
@@ -145,12 +153,12 @@ function Header({ context, policy, constraint }: HeaderProps): ReactNode {
   const canEnforce = hasRollout(kind) && actionsOf(policy).some(action => /Deny|Warn|Audit/.test(action))
   const enforce = () => showRollout({ type: 'enforce', context, policy: toRolloutPolicy(policy, constraint) })
   return (
-    <div className={styles.header}>
+    <div className={detailStyles.header}>
       <h2 className={styles.name}>
         {ref === null ? name : <a href={urlFor.object(context, ref)}>{name}</a>}
       </h2>
-      <span className="truncated hint-text grow">{kind}</span>
-      {supportedTools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}
+      <span className="truncated hint-text fill">{kind}</span>
+      {supportedTools.includes('playground') && <Button onPress={openPlayground}>Playground</Button>}
       {canEnforce && <Button onPress={enforce}>Enforce…</Button>}
       {ref !== null && <TryInClusterButton context={context} object={ref} />}
       {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Chip, CodeBlock, Section } from '#renderer/components/ui/index.ts'
+import { getMessage } from '#shared/policy/catalog/summary.ts'
 import type { CatalogCode, CatalogPolicy, CatalogRule } from '#shared/policy/catalog/types.ts'
 import { CelExpression } from '../detail/CelExpression.tsx'
 import styles from '../detail/Detail.module.css'
@@ -18,17 +19,22 @@ export function PolicyRules({ policy: { rules, check }, highlightedPaths }: Poli
       : `One of ${highlightedPaths.length} rules that match the error`
   return (
     <Section title="Rules" subtitle={check && <Chip tone={check.tone}>{check.label}</Chip>}>
-      {rules.map(rule => (
-        <Rule
-          key={rule.path}
-          rule={rule}
-          highlightLabel={highlightedPaths.includes(rule.path) ? highlightLabel : undefined}
-        />
-      ))}
+      {rules
+        .toSorted((a, b) => Number(isVariable(a)) - Number(isVariable(b)))
+        .map(rule => (
+          <Rule
+            key={rule.path}
+            rule={rule}
+            highlightLabel={highlightedPaths.includes(rule.path) ? highlightLabel : undefined}
+          />
+        ))}
       {check?.detail && <p className="note-text">{check.detail}</p>}
     </Section>
   )
 }
+
+/** Variables come after the rules that use them. */
+const isVariable = ({ path }: CatalogRule): boolean => path.includes('variables[')
 
 interface RuleProps {
   readonly rule: CatalogRule
@@ -37,6 +43,7 @@ interface RuleProps {
 
 function Rule({ rule, highlightLabel }: RuleProps): ReactNode {
   const { title, code, message, messageCode, note } = rule
+  const heading = message || getMessage(rule)
   return (
     <div
       className={`stack gap-1 ${highlightLabel ? styles.marked : ''}`}
@@ -44,22 +51,18 @@ function Rule({ rule, highlightLabel }: RuleProps): ReactNode {
       data-marked-rule={highlightLabel}
     >
       <div className="note-text">
+        {heading !== '' && <strong className="emphasis">{`${heading} `}</strong>}
         {title}
         {highlightLabel && <strong className="emphasis">{` · ${highlightLabel}`}</strong>}
       </div>
       {code !== null && <Code label={title} code={code} />}
-      {message !== '' && (
-        <div className="note-text">
-          Message: <strong className="emphasis">{message}</strong>
-        </div>
-      )}
       {messageCode && (
-        <>
-          <div className="note-text">
+        <details open={messageCode.warnings.length > 0}>
+          <summary className="note-text">
             {message === '' ? 'Message expression' : 'Message expression (overrides the message)'}
-          </div>
+          </summary>
           <Code label={`Message expression of ${title}`} code={messageCode} />
-        </>
+        </details>
       )}
       {note && <div className={styles.text}>{note}</div>}
     </div>

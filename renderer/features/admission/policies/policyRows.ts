@@ -1,25 +1,30 @@
 /** The rows and filters of the Policies table. */
 
 import type { LocalRow } from '#renderer/components/table/index.ts'
-import { statusCell } from '#renderer/components/view/Status.tsx'
-import { describeResources } from '#shared/admission/model/format.ts'
-import { resourceMatches } from '#shared/admission/model/rules.ts'
+import type { Tone } from '#renderer/components/ui/index.ts'
+import { describeRules } from '#shared/admission/model/format.ts'
+import { mayMatchResource } from '#shared/admission/model/rules.ts'
 import type { Column } from '#shared/ipc/index.ts'
+import { actionsOf, getPolicyProblems } from '#shared/policy/catalog/catalog.ts'
+import { canApply, computeCoverage } from '#shared/policy/catalog/coverage.ts'
+import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { pluralize, splitFilterTerms } from '#shared/text/index.ts'
+import { getReach, type PolicyListing } from './policyListings.ts'
 import {
-  actionsOf,
-  getPolicyProblems,
-  getPolicyStatus,
-  toListEntries,
-} from '#shared/policy/catalog/catalog.ts'
-import { canApply, computeCoverage, createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
-import type { CatalogPolicy, PolicyCatalog, PolicyStatus } from '#shared/policy/catalog/types.ts'
-import { formatViolationCount, getPolicyViolations, type PolicyResults } from './violations.ts'
+  formatMissingResults,
+  formatViolations,
+  getPolicyViolations,
+  hasValidatingAction,
+  type PolicyResults,
+  type Violations,
+} from './violations.ts'
 
-export interface PolicyRow extends LocalRow {
-  readonly policy: CatalogPolicy
-  readonly status: PolicyStatus
-  /** Lowercase text for the filter. */
-  readonly searchText: string
+export interface PolicyRow extends PolicyListing {
+  /** Red for a broken policy. Amber for a risk, or for existing objects that could not be updated. */
+  readonly tone: Tone | undefined
+  readonly violations: Violations | null
+  /** The text of the Violations column. */
+  readonly result: string
 }
 
 /** Empty values match everything. */
@@ -32,85 +37,101 @@ export interface PolicyFilter {
 
 export const noFilter: PolicyFilter = { text: '', engine: '', namespace: '', resource: '' }
 
-const columns: readonly Column[] = Object.entries({
-  Name: 'Name of the policy, or of a Gatekeeper constraint and its template',
-  Status: 'The worst problem of the policy and its bindings',
-  Engine: 'The component that evaluates the policy',
-  Action: 'The actions of all bindings',
-  Resources: 'The resources that the policy matches',
-  Namespaces: 'The namespaces that the bindings select',
-  Violations: 'Violations from reports and the last audit. A dash means not checked.',
-}).map(([name, description]) => ({ name, description, type: 'string', priority: 0 }))
-
-const isShownWhenNarrow = columns.map(({ name }) => !['Engine', 'Resources', 'Namespaces'].includes(name))
-const narrowColumns = columns.filter((_, index) => isShownWhenNarrow[index])
-
-/** A narrow table omits the columns that the details pane and the filters also show. */
-export function buildPolicyTable(
-  rows: readonly PolicyRow[],
-  isNarrow: boolean,
-): { readonly columns: readonly Column[]; readonly rows: readonly LocalRow[] } {
-  if (!isNarrow) return { columns, rows }
-  return {
-    columns: narrowColumns,
-    rows: rows.map(row => ({ ...row, cells: row.cells.filter((_, index) => isShownWhenNarrow[index]) })),
-  }
-}
-
 const collator = new Intl.Collator('en', { numeric: true })
+const tonesWorstFirst: readonly (Tone | undefined)[] = ['bad', 'warning', 'unknown', undefined]
 
-/** Sorted by status, worst first, and then by name. */
+/** Broken policies come first, then those that deny most widely. Unused policies come last. */
 export function buildPolicyRows(
-  catalog: PolicyCatalog,
-  results: PolicyResults | null,
-  isStale: boolean,
+  listings: readonly PolicyListing[],
+  results: PolicyResults,
 ): readonly PolicyRow[] {
-  const resolveNamespaces = createNamespaceResolver(catalog.namespaces)
-  const rows = catalog.policies.flatMap(toListEntries).map(({ key, name, policy, constraint }): PolicyRow => {
-    const current = getPolicyStatus(policy)
-    const status: PolicyStatus =
-      isStale && current.tone === 'good' ? { tone: 'unknown', label: 'Unknown' } : current
-    const cells = [
-      name,
-      statusCell(status),
-      policy.engine,
-      actionsOf(policy).join(', ') || '–',
-      describeResources(policy.resourceRules) || '–',
-      formatNamespaces(policy, resolveNamespaces, catalog.namespaces?.length ?? 0),
-      formatViolationCount(getPolicyViolations(policy, results, constraint?.name)),
-    ]
-    const terms = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...getSearchTerms(policy)]
-    const searchText = terms.join('\n').toLowerCase()
-    return { key, namespace: '', name, cells, policy, status, searchText }
+  const rows = listings.map((listing): PolicyRow => {
+    const { policy, constraint, problem } = listing
+    const violations = getPolicyViolations(
+      policy,
+      results,
+      ({ binding }) => constraint === undefined || binding === undefined || binding === constraint.name,
+    )
+    const tone = problem?.tone ?? (violations?.byEffect.denied ? 'warning' : undefined)
+    return { ...listing, tone, violations, result: describeResult(listing, violations, results) }
   })
   return rows.sort(
     (a, b) =>
-      collator.compare(statusCell(a.status), statusCell(b.status)) || collator.compare(a.name, b.name),
+      Number(a.isUnused) - Number(b.isUnused) ||
+      tonesWorstFirst.indexOf(a.tone) - tonesWorstFirst.indexOf(b.tone) ||
+      getReach(b) - getReach(a) ||
+      collator.compare(a.name, b.name),
   )
 }
 
-function formatNamespaces(
-  policy: CatalogPolicy,
-  resolveNamespaces: ReturnType<typeof createNamespaceResolver>,
-  total: number,
+function describeResult(
+  { policy, problem, isUnused }: PolicyListing,
+  violations: Violations | null,
+  results: PolicyResults,
 ): string {
-  const bindings = policy.bindings.filter(
-    ({ namespaces, outcomeOverride }) => namespaces !== null && outcomeOverride?.state !== 'inactive',
-  )
-  if (bindings.length === 0) return policy.fallbackOutcome?.state === 'unknown' ? 'Unknown' : '–'
-  if (policy.resourceRules.length === 0) return 'Unknown'
-  // Only Kyverno and Gatekeeper policies have `webhooks`. The engine's namespace exclusions may be unreadable.
-  if (policy.webhooks && bindings.some(({ outcomeOverride }) => outcomeOverride?.state === 'unknown'))
-    return 'Unknown'
-  if (bindings.some(({ namespaces }) => namespaces?.length === 0)) return 'All'
-  const lists = bindings.map(resolveNamespaces)
-  return lists.includes(null) ? 'Unknown' : `${new Set(lists.flat()).size} of ${total}`
+  const counts = violations?.count ? formatViolations(violations) : ''
+  if (problem !== null)
+    return [problem.label, problem.tone === 'bad' ? '' : counts].filter(Boolean).join(' · ')
+  if (isUnused) return counts || (policy.bindings.length === 0 ? 'Not bound' : '–')
+  if (violations !== null) return formatViolations(violations)
+  return hasValidatingAction(policy) ? formatMissingResults(policy, results) : '–'
 }
 
-function getSearchTerms(policy: CatalogPolicy): readonly string[] {
-  return [
-    policy.kind,
-    policy.check?.label ?? '',
+export const columnNames = { name: 'Name', rule: 'Rule', engine: 'Engine', violations: 'Violations' } as const
+
+interface PolicyTable {
+  readonly columns: readonly Column[]
+  readonly rows: readonly LocalRow[]
+  /** In pixels, by column name. The name and the rule share the rest. */
+  readonly widths: Readonly<Record<string, number>>
+}
+
+/** The cells of drawn columns hold their sort keys. A narrow table omits the engine, which the details show. */
+export function buildPolicyTable(
+  rows: readonly PolicyRow[],
+  namespaces: PolicyCatalog['namespaces'],
+  isNarrow: boolean,
+): PolicyTable {
+  const barColumn = namespaces === null ? 'Namespaces' : pluralize(namespaces.length, 'namespace')
+  const definitions: readonly (readonly [string, string, (row: PolicyRow, index: number) => string])[] = [
+    [columnNames.name, 'Name of the policy, or of a Gatekeeper constraint and its template', row => row.name],
+    [columnNames.rule, 'The policy’s own message or description', getRuleText],
+    [columnNames.engine, 'The component that evaluates the policy', row => row.policy.engine],
+    [
+      barColumn,
+      'The strictest action in each namespace',
+      row => String(Number.MAX_SAFE_INTEGER - getReach(row)),
+    ],
+    [
+      columnNames.violations,
+      'Problems, and existing objects that violate the policy',
+      (_, index) => String(index),
+    ],
+  ]
+  const shown = definitions.filter(([name]) => !isNarrow || name !== columnNames.engine)
+  return {
+    columns: shown.map(([name, description]) => ({ name, description, type: 'string', priority: 0 })),
+    rows: rows.map((row, index) => ({
+      key: row.key,
+      namespace: '',
+      name: row.name,
+      cells: shown.map(([, , getCell]) => getCell(row, index)),
+    })),
+    widths: {
+      [columnNames.engine]: 100,
+      [barColumn]: isNarrow ? 210 : 280,
+      [columnNames.violations]: isNarrow ? 150 : 180,
+    },
+  }
+}
+
+export function getRuleText({ summary, policy }: PolicyListing): string {
+  return summary || describeRules(policy.resourceRules)
+}
+
+function getSearchText({ name, policy, summary }: PolicyListing): string {
+  const terms = [
+    ...[name, summary, policy.engine, policy.kind, policy.check?.label ?? '', ...actionsOf(policy)],
     ...policy.resourceRules.flatMap(({ resources }) => resources),
     ...policy.rules.flatMap(({ message, code, messageCode }) => [
       message,
@@ -121,6 +142,7 @@ function getSearchTerms(policy: CatalogPolicy): readonly string[] {
     ...(policy.related ?? []).map(({ ref }) => ref.name),
     ...getPolicyProblems(policy).map(({ label }) => label),
   ]
+  return terms.join('\n').toLowerCase()
 }
 
 export function filterRows(
@@ -128,22 +150,22 @@ export function filterRows(
   filter: PolicyFilter,
   namespaces: PolicyCatalog['namespaces'],
 ): readonly PolicyRow[] {
-  const terms = filter.text.toLowerCase().split(/\s+/)
+  const terms = splitFilterTerms(filter.text)
   const namespace = namespaces?.find(({ name }) => name === filter.namespace) ?? {
     name: filter.namespace,
     labels: null,
   }
   const [resource = '', subresource = ''] = filter.resource.split('/')
-  return rows.filter(
-    ({ policy, searchText }) =>
-      terms.every(term => searchText.includes(term)) &&
+  return rows.filter(row => {
+    const { policy } = row
+    const text = terms.length === 0 ? '' : getSearchText(row)
+    return (
+      terms.every(term => text.includes(term)) &&
       (filter.engine === '' || policy.engine === filter.engine) &&
       (filter.namespace === '' || canApply(computeCoverage(policy, namespace).state)) &&
-      (resource === '' ||
-        policy.resourceRules.some(rule =>
-          rule.resources.some(pattern => resourceMatches(pattern, resource, subresource)),
-        )),
-  )
+      (resource === '' || mayMatchResource(policy.resourceRules, resource, subresource))
+    )
+  })
 }
 
 /** Returns the non-wildcard resources that appear in any policy's rules. */

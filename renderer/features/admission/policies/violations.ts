@@ -1,15 +1,29 @@
-import type { ViolationSummary } from '#shared/ipc/index.ts'
+import { mayMatchResource } from '#shared/admission/model/rules.ts'
+import type { AuditView, ViolationCount, ViolationSummary } from '#shared/ipc/index.ts'
 import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
-import type { AuditRun } from '../audit/runs.ts'
 
-/** The latest audit, and the violation counts from audits, PolicyReports and Gatekeeper constraints. */
+/** The violation counts from the audit, PolicyReports and Gatekeeper constraints. */
 export interface PolicyResults {
-  readonly run: AuditRun | null
   readonly summary: ViolationSummary | null
+  /** The audit that `summary` includes. Null unless it has finished. */
+  readonly audit: AuditView | null
+  /** The IDs of the policies that have not changed since that audit started. */
+  readonly auditedIds: ReadonlySet<string>
+  /** True while an audit runs or is about to start. */
+  readonly isAuditing: boolean
 }
 
+const effectLabels = {
+  denied: 'blocked',
+  warned: 'warned',
+  audited: 'audited',
+  reported: 'reported',
+} as const
+
+type ViolationEffect = keyof typeof effectLabels
+
 export interface Violations {
-  readonly groups: readonly { readonly binding?: string | undefined; readonly count: number }[]
+  readonly byEffect: Readonly<Record<ViolationEffect, number>>
   readonly count: number
   /** Some objects were not checked, so `count` is a minimum. */
   readonly isPartial: boolean
@@ -17,12 +31,16 @@ export interface Violations {
   readonly isAudited: boolean
 }
 
+export function hasValidatingAction({ bindings }: CatalogPolicy): boolean {
+  return bindings.some(({ actions }) => actions.some(action => ['Deny', 'Warn', 'Audit'].includes(action)))
+}
+
 /** An audit replays stored objects, so it cannot check deletions, subresources, Events or Leases. */
-export function canAudit({ supportedTools, bindings, resourceRules }: CatalogPolicy): boolean {
+export function canAudit(policy: CatalogPolicy): boolean {
   return (
-    supportedTools.includes('audit') &&
-    bindings.some(({ actions }) => actions.some(action => ['Deny', 'Warn', 'Audit'].includes(action))) &&
-    resourceRules.some(
+    policy.supportedTools.includes('audit') &&
+    hasValidatingAction(policy) &&
+    policy.resourceRules.some(
       ({ operations, resources }) =>
         operations.some(operation => ['*', 'CREATE', 'UPDATE'].includes(operation)) &&
         resources.some(resource => /^(?!events$|leases$)[^/]+(\/\*)?$/.test(resource)),
@@ -30,51 +48,66 @@ export function canAudit({ supportedTools, bindings, resourceRules }: CatalogPol
   )
 }
 
-/** Whether the audit finished and checked the current version of the policy. */
-function isAudited(policy: CatalogPolicy, { run, summary }: PolicyResults): boolean {
-  if (run?.view?.state !== 'done' || run.endedAt === null || summary?.run !== run.view.runId) return false
-  const { request, view } = run
-  if (request.draft !== undefined || request.policies?.includes(policy.name) === false) return false
-  return canAudit(policy) && (policy.changedAt ?? 0) <= run.endedAt - view.durationMs
-}
-
-/** Null if the policy was not audited and no violations are reported. */
+/**
+ * Null if the policy was not audited and no violations are reported.
+ * @param select narrows the counts, for example to one binding
+ */
 export function getPolicyViolations(
   policy: CatalogPolicy,
-  results: PolicyResults | null,
-  constraint?: string,
+  { summary, audit, auditedIds }: PolicyResults,
+  select: (count: ViolationCount) => boolean = () => true,
 ): Violations | null {
-  if (results?.summary == null) return null
-  const { run, summary } = results
-  const policyCounts = summary.counts.filter(
-    ({ kind, policy: name, namespace, binding = constraint }) =>
-      (constraint ?? binding) === binding &&
-      kind === policy.kind &&
-      name === policy.name &&
-      ['', policy.ref?.namespace].includes(namespace),
+  if (summary === null) return null
+  const counts = summary.counts.filter(
+    count =>
+      count.kind === policy.kind &&
+      // Pod Security has no level for an object whose namespace is unreadable.
+      (count.policy === policy.name || count.policy === '') &&
+      ['', policy.ref?.namespace].includes(count.namespace) &&
+      select(count),
   )
-  const audit = isAudited(policy, results) ? run?.view : null
-  const groups = policyCounts.map(({ binding, count, reported }) => ({
-    binding,
-    count: audit ? count : reported,
-  }))
-  const count = groups.reduce((sum, group) => sum + group.count, 0)
-  if (!audit) {
-    if (count === 0) return null
-    const isPartial = summary.isLoading || summary.gaps.length > 0 || policyCounts.some(item => item.isCapped)
-    return { groups, count, isAudited: false, isPartial }
+  const sum = (getValue: (count: ViolationCount) => number | undefined): number =>
+    counts.reduce((total, count) => total + (getValue(count) ?? 0), 0)
+  if (audit === null || !auditedIds.has(policy.id) || !canAudit(policy)) {
+    const reported = sum(count => count.reported)
+    if (reported === 0) return null
+    const isPartial = summary.isLoading || summary.gaps.length > 0 || counts.some(count => count.isCapped)
+    return {
+      byEffect: { denied: 0, warned: 0, audited: 0, reported },
+      count: reported,
+      isAudited: false,
+      isPartial,
+    }
   }
-  const { totals, gaps: loadErrors } = policy.kind.endsWith('AdmissionPolicy')
-    ? audit
-    : (audit.engines ?? audit)
-  const gapCount =
-    audit.gaps.length + loadErrors.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
-  const isPartial = gapCount > 0 || policyCounts.some(item => item.isPartial)
-  return { groups, count, isAudited: true, isPartial }
+  const sumEffect = (effect: ViolationEffect): number => sum(count => count.byEffect[effect])
+  const [denied, warned, audited] = [sumEffect('denied'), sumEffect('warned'), sumEffect('audited')]
+  const count = sum(item => item.count)
+  return {
+    byEffect: { denied, warned, audited, reported: count - denied - warned - audited },
+    count,
+    isAudited: true,
+    isPartial: hasGaps(policy, audit) || counts.some(item => item.isPartial),
+  }
 }
 
-export function formatViolationCount(violations: Violations | null): string {
-  if (violations === null) return 'Not audited'
-  const { count, isPartial } = violations
-  return isPartial ? (count === 0 ? 'Unknown' : `${count}+`) : String(count)
+function hasGaps({ webhooks, resourceRules }: CatalogPolicy, audit: AuditView): boolean {
+  const { totals, gaps } = webhooks === undefined ? audit : (audit.engines ?? audit)
+  const lacksSecrets = audit.skipsSecrets === true && mayMatchResource(resourceRules, 'secrets', '')
+  return lacksSecrets || audit.gaps.length + gaps.length + totals.omitted > 0
+}
+
+/** For example `14 blocked · 3 warned`. */
+export function formatViolations({ byEffect, count, isPartial }: Violations): string {
+  if (count === 0) return isPartial ? 'Unknown' : 'None'
+  return (Object.keys(effectLabels) as ViolationEffect[])
+    .filter(effect => byEffect[effect] > 0)
+    .map(
+      effect => `${byEffect[effect].toLocaleString('en-US')}${isPartial ? '+' : ''} ${effectLabels[effect]}`,
+    )
+    .join(' · ')
+}
+
+/** The text for a policy without results. */
+export function formatMissingResults(policy: CatalogPolicy, { isAuditing }: PolicyResults): string {
+  return isAuditing && canAudit(policy) ? 'Auditing…' : 'Not audited'
 }

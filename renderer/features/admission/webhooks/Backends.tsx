@@ -2,12 +2,14 @@ import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import { filterRows, LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
 import { DefinitionList, Section, SplitPane } from '#renderer/components/ui/index.ts'
 import { getBackendStatus } from '#renderer/components/view/backendStatus.ts'
+import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { isStale } from '#renderer/components/view/isStale.ts'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
+import { ConnectionBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import { Status, statusCell } from '#renderer/components/view/Status.tsx'
+import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
@@ -68,13 +70,14 @@ export function Backends({ context }: ContextProps): ReactNode {
   const selected = findRow(selectedKey)?.entry
   return (
     <>
-      <SourceBanners context={context} sources={value.sources} error={error} />
+      <ConnectionBanners context={context} sources={value.sources} error={error} />
       <div className={styles.toolbar}>
         <TextFilter label="Filter backends" value={filter} onChange={setFilter} />
         <span className={styles.gap} />
         <span className={styles.hint}>
           {isLoading(value.sources) ? 'Loading…' : `${rows.length} of ${allRows.length}`}
         </span>
+        <CaveatChip caveats={getSourceCaveats(value.sources)} />
       </div>
       <SplitPane
         isExpandable

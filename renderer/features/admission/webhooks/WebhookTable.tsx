@@ -14,9 +14,7 @@ import styles from './WebhookTable.module.css'
 export interface WebhookTableProps {
   readonly webhooks: readonly WebhookEntry[]
   readonly statuses: WebhookStatuses
-  readonly selectedId: string | null
-  /** The row that the URL selects. It is scrolled into view. */
-  readonly linkedId: string | null
+  readonly selectedId: string
   readonly onSelect: (id: string) => void
   readonly onOpen: (entry: WebhookEntry) => void
 }
@@ -38,20 +36,15 @@ const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[
 
 /** Lists webhooks in call order. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
 export function WebhookTable(props: WebhookTableProps) {
-  const { webhooks, selectedId, linkedId, onSelect, onOpen } = props
+  const { webhooks, selectedId, onSelect, onOpen } = props
   const tableRef = useRef<HTMLTableElement>(null)
   const shouldFocusRow = useRef(false)
   useEffect(() => {
-    if (!shouldFocusRow.current || selectedId === null) return
+    const row = tableRef.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selectedId)}"]`)
+    row?.scrollIntoView({ block: 'nearest' })
+    if (shouldFocusRow.current) row?.focus()
     shouldFocusRow.current = false
-    tableRef.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selectedId)}"]`)?.focus()
   }, [selectedId])
-  useEffect(() => {
-    if (linkedId === null) return
-    tableRef.current
-      ?.querySelector(`[data-webhook="${CSS.escape(linkedId)}"]`)
-      ?.scrollIntoView({ block: 'center' })
-  }, [linkedId])
   const onKeyDown = (event: KeyboardEvent) => {
     const command = getKeyCommand(event)
     const index = webhooks.findIndex(entry => entry.id === selectedId)

@@ -1,6 +1,7 @@
 import type { WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { requestDeadlineSeconds, sumTimeouts, webhookMatches } from '#shared/admission/inventory/chains.ts'
+import { requestDeadlineSeconds, sumTimeouts } from '#shared/admission/inventory/chains.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { allOperations, exactOrWildcard, type Rule, ruleMatches } from '#shared/admission/model/rules.ts'
 import { pluralize, splitFilterTerms } from '#shared/text/index.ts'
 
 export interface WebhookFilter {
@@ -13,6 +14,8 @@ export interface WebhookFilter {
   readonly namespace: string
   readonly severity: 'all' | 'failing' | 'atRisk'
 }
+
+export type RequestFilter = Pick<WebhookFilter, 'operation' | 'resource' | 'namespace'>
 
 export const noFilter: WebhookFilter = {
   text: '',
@@ -46,7 +49,7 @@ function formatChoice(group: string, resource: string): string {
   return `${name}.${group}${sub === undefined ? '' : `/${sub}`}`
 }
 
-function parseChoice(choice: string): {
+export function parseChoice(choice: string): {
   readonly group: string
   readonly resource: string
   readonly subresource: string
@@ -64,10 +67,10 @@ export function filterWebhooks(
 ): readonly WebhookEntry[] {
   const terms = splitFilterTerms(filter.text)
   return webhooks.filter(entry => {
-    const text = `${getRowText(entry)} ${getWildcardText(entry, webhooks)}`
+    const text = terms.length === 0 ? '' : `${getRowText(entry)} ${getWildcardText(entry, webhooks)}`
     return (
       terms.every(term => text.includes(term)) &&
-      matchesRequest(entry, filter) &&
+      matchesRequest(entry.webhook.rules, filter) &&
       matchesNamespace(entry, filter.namespace) &&
       (filter.severity === 'all' || severityOf(entry, statuses) === filter.severity)
     )
@@ -108,20 +111,24 @@ export function formatWebhookCount(count: number, total: number): string {
   return count === total ? totalText : `${count} of ${totalText}`
 }
 
-function matchesRequest({ webhook }: WebhookEntry, { operation, resource }: WebhookFilter): boolean {
-  if (resource === '') {
-    return (
-      operation === '' ||
-      webhook.rules.some(rule => rule.operations.includes('*') || rule.operations.includes(operation))
-    )
-  }
-  const operations = operation === '' ? ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] : [operation]
-  return operations.some(candidate =>
-    // The resource's scope is unknown here, so accept either.
-    [true, false].some(namespaced =>
-      webhookMatches(webhook, { operation: candidate, version: '', ...parseChoice(resource), namespaced }),
-    ),
+export function hasRequest({ operation, resource, namespace }: RequestFilter): boolean {
+  return operation + resource + namespace !== ''
+}
+
+export function matchesRequest(rules: readonly Rule[], { operation, resource }: RequestFilter): boolean {
+  if (resource === '')
+    return operation === '' || rules.some(rule => exactOrWildcard(rule.operations, operation))
+  const operations = operation === '' ? allOperations : [operation]
+  // The resource's scope is unknown here, so accept either.
+  const requests = operations.flatMap(candidate =>
+    [true, false].map(namespaced => ({
+      operation: candidate,
+      version: '',
+      ...parseChoice(resource),
+      namespaced,
+    })),
   )
+  return requests.some(request => rules.some(rule => ruleMatches(rule, request)))
 }
 
 // A webhook that matches only cluster-scoped kinds matches no namespace. If its namespaces are unknown, it

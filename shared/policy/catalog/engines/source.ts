@@ -12,6 +12,7 @@ import { printYaml } from '#shared/diff/index.ts'
 import { at, listAt, type SourceLoadState, textAt, timeAt } from '#shared/kube/index.ts'
 import { hideSecretData } from '#shared/secrets/index.ts'
 import { createField } from '../match.ts'
+import { readDescription } from '../summary.ts'
 import type { CatalogCode, CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
 import { getRawRule, toCatalogBindings } from './bindings.ts'
 import { type EngineCluster, findEngineProblems, hasAllConstraints } from './problems.ts'
@@ -67,6 +68,7 @@ function toCatalogPolicy(
     engine: policyEngines[policy.engine].name,
     kind,
     name: ref.name,
+    description: readDescription(policy.object),
     ref,
     resourceRules: [...new Map(resourceRules.map(rule => [JSON.stringify(rule), rule])).values()],
     excludedRules: [],

@@ -1,0 +1,47 @@
+import type { ReactNode } from 'react'
+import type { Enforcement } from '#shared/policy/catalog/enforcement.ts'
+import type { CoverageState } from '#shared/policy/catalog/types.ts'
+import styles from './EnforcementBar.module.css'
+
+export const actionLabels: Readonly<Record<CoverageState, string>> = {
+  failing: 'Failing',
+  enforced: 'Deny',
+  unknown: 'Unknown',
+  warned: 'Warn',
+  audited: 'Audit',
+  mutated: 'Mutate',
+  called: 'Call',
+  exempt: 'Off',
+  inactive: 'Off',
+}
+
+/** For example `Deny in 1, Warn in 3`. */
+export function describeEnforcement({ segments, elsewhere }: Enforcement): string {
+  if (elsewhere?.place === 'cluster') return `${actionLabels[elsewhere.state]}, cluster-scoped`
+  if (elsewhere !== null) return elsewhere.place === 'unknown' ? 'Unknown' : 'Background only'
+  return (
+    segments.map(({ state, namespaces }) => `${actionLabels[state]} in ${namespaces.length}`).join(', ') ||
+    'Nowhere'
+  )
+}
+
+/** The share of namespaces in which a policy denies, warns or audits, followed by the counts. */
+export function EnforcementBar({ enforcement }: { readonly enforcement: Enforcement }): ReactNode {
+  const { segments, total, elsewhere } = enforcement
+  const parts = elsewhere
+    ? [{ state: elsewhere.state, count: 1 }]
+    : segments.map(({ state, namespaces }) => ({ state, count: namespaces.length }))
+  const offCount = elsewhere ? 0 : total - parts.reduce((sum, { count }) => sum + count, 0)
+  const text = describeEnforcement(enforcement)
+  return (
+    <span className={styles.enforcement} title={text}>
+      <span className={styles.bar}>
+        {parts.map(({ state, count }) => (
+          <span key={state} className={styles.segment} data-state={state} style={{ flexGrow: count }} />
+        ))}
+        <span style={{ flexGrow: offCount }} />
+      </span>
+      <span className="truncated">{text}</span>
+    </span>
+  )
+}

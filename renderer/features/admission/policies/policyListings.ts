@@ -1,0 +1,53 @@
+import type { Tone } from '#renderer/components/ui/index.ts'
+import { type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
+import { toListEntries } from '#shared/policy/catalog/catalog.ts'
+import {
+  createEnforcementResolver,
+  type Enforcement,
+  getActionableProblems,
+  isUnused,
+} from '#shared/policy/catalog/enforcement.ts'
+import { summarizePolicy } from '#shared/policy/catalog/summary.ts'
+import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { capitalize } from '#shared/text/index.ts'
+
+/** A policy, or a Gatekeeper constraint, as Policies and the admission pipeline show it. */
+export interface PolicyListing {
+  readonly key: string
+  readonly name: string
+  readonly policy: CatalogPolicy
+  readonly constraint?: CatalogBinding
+  /** The rule in its author's words. Can be empty. */
+  readonly summary: string
+  readonly enforcement: Enforcement
+  readonly isUnused: boolean
+  /** The worst problem that needs action. */
+  readonly problem: (Pick<EntryFinding, 'id' | 'label'> & { readonly tone: Tone }) | null
+}
+
+export function buildPolicyListings({ policies, namespaces }: PolicyCatalog): readonly PolicyListing[] {
+  const getEnforcement = createEnforcementResolver(namespaces)
+  return policies.flatMap(toListEntries).map(entry => {
+    const { policy } = entry
+    const enforcement = getEnforcement(policy)
+    const unused = isUnused(policy, enforcement)
+    const [worst] = unused ? [] : getActionableProblems(policy)
+    return {
+      ...entry,
+      name: policy.kind === podSecurityKind ? `Pod Security ${entry.name}` : entry.name,
+      summary: summarizePolicy(policy),
+      enforcement,
+      isUnused: unused,
+      problem: worst ? { id: worst.id, tone: toneOfFinding(worst), label: capitalize(worst.label) } : null,
+    }
+  })
+}
+
+/** The number of namespaces in which the policy denies, and then in which it applies, as one sort key. */
+export function getReach({ enforcement: { segments, elsewhere, total } }: PolicyListing): number {
+  const denyCount =
+    segments.find(({ state }) => state === 'enforced')?.namespaces.length ??
+    Number(elsewhere?.state === 'enforced')
+  return denyCount * (total + 1) + segments.reduce((sum, { namespaces }) => sum + namespaces.length, 0)
+}

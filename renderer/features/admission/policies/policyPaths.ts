@@ -1,0 +1,187 @@
+/** The paths of a policy's graph: binding, namespaces, parameter values and result. */
+
+import type { Tone } from '#renderer/components/ui/index.ts'
+import type { PolicyParameters, ViolationCount } from '#shared/ipc/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
+import {
+  canApply,
+  computeCoverage,
+  describeCondition,
+  mayMatchNamespace,
+} from '#shared/policy/catalog/coverage.ts'
+import { getClusterState } from '#shared/policy/catalog/enforcement.ts'
+import type {
+  CatalogBinding,
+  CatalogPolicy,
+  CoverageState,
+  ParameterValues,
+  PolicyCatalog,
+} from '#shared/policy/catalog/types.ts'
+import {
+  formatMissingResults,
+  formatViolations,
+  getPolicyViolations,
+  type PolicyResults,
+} from './violations.ts'
+
+export interface PathParameter {
+  readonly state: 'found' | 'missing' | 'unknown'
+  /** One for each parameter object. Null if its values are hidden or not loaded. */
+  readonly values: readonly (ParameterValues | null)[]
+  readonly refs: readonly ObjectRef[]
+}
+
+export interface PathResult {
+  readonly tone?: Tone
+  readonly text: string
+}
+
+/** Namespaces with the same parameter values and the same kind of result. */
+export interface PolicyPath {
+  /** An empty name stands for cluster-scoped objects. Null if the namespaces could not be listed. */
+  readonly namespaces: readonly string[] | null
+  readonly parameter: PathParameter | null
+  readonly result: PathResult
+}
+
+export interface BindingPaths {
+  readonly binding: CatalogBinding
+  /** Worst first. Empty if the binding selects nothing. */
+  readonly paths: readonly PolicyPath[]
+}
+
+export interface PathInputs {
+  readonly policy: CatalogPolicy
+  readonly namespaces: PolicyCatalog['namespaces']
+  readonly parameters: PolicyParameters
+  /** With counts by namespace. */
+  readonly results: PolicyResults
+}
+
+interface Place {
+  readonly namespace: string
+  readonly state: CoverageState
+}
+
+const tonesWorstFirst: readonly (Tone | undefined)[] = ['bad', 'warning', 'unknown', undefined, 'good']
+
+function rank(path: PolicyPath | undefined): number {
+  return path === undefined ? tonesWorstFirst.length : tonesWorstFirst.indexOf(path.result.tone)
+}
+
+export function formatBindingScope({ namespaces }: CatalogBinding): string {
+  if (namespaces === null) return 'Cluster-scoped'
+  return [...new Set(namespaces.map(describeCondition))].join(', ') || 'All namespaces'
+}
+
+export function buildPolicyPaths(inputs: PathInputs): readonly BindingPaths[] {
+  return inputs.policy.bindings
+    .map(binding => ({ binding, paths: getPaths(binding, inputs) }))
+    .sort((a, b) => rank(a.paths[0]) - rank(b.paths[0]))
+}
+
+function getPaths(binding: CatalogBinding, inputs: PathInputs): readonly PolicyPath[] {
+  if (binding.outcomeOverride?.state === 'inactive') return []
+  if (inputs.namespaces === null && binding.namespaces !== null)
+    return [
+      {
+        namespaces: null,
+        parameter: getParameter(binding, null, inputs),
+        result: { tone: 'unknown', text: 'Unknown' },
+      },
+    ]
+  const groups = Map.groupBy(findPlaces(binding, inputs), place => {
+    const parameter = getParameter(binding, place.namespace, inputs)
+    // Objects whose values are not known may differ.
+    const values = parameter?.values.map((item, index) => item?.digest ?? parameter.refs[index])
+    const violations = getViolations(binding, [place.namespace], inputs)
+    return JSON.stringify([
+      place.state,
+      parameter?.state,
+      values,
+      Boolean(violations?.count),
+      violations?.isPartial,
+    ])
+  })
+  const paths = [...groups.values()].flatMap(places => {
+    const namespaces = places.map(({ namespace }) => namespace)
+    return places.slice(0, 1).map(({ namespace, state }) => {
+      const parameter = getParameter(binding, namespace, inputs)
+      return {
+        namespaces,
+        parameter,
+        result: getResult(state, parameter, getViolations(binding, namespaces, inputs), inputs),
+      }
+    })
+  })
+  return paths.sort((a, b) => rank(a) - rank(b) || b.namespaces.length - a.namespaces.length)
+}
+
+function findPlaces(binding: CatalogBinding, { policy, namespaces }: PathInputs): readonly Place[] {
+  const { fallbackOutcome: _fallback, ...rest } = policy
+  const bound = { ...rest, bindings: [binding] }
+  const selected = (namespaces ?? []).filter(
+    item => binding.namespaces && mayMatchNamespace(binding.namespaces, item),
+  )
+  const clusterState = getClusterState(binding)
+  return [
+    ...selected.map(namespace => ({
+      namespace: namespace.name,
+      state: computeCoverage(bound, namespace).state,
+    })),
+    ...(canApply(clusterState) || binding.namespaces === null
+      ? [{ namespace: '', state: clusterState }]
+      : []),
+  ]
+}
+
+function getParameter(
+  { parameter, inlineValues }: CatalogBinding,
+  namespace: string | null,
+  { parameters }: PathInputs,
+): PathParameter | null {
+  if (parameter === null) return inlineValues ? { state: 'found', values: [inlineValues], refs: [] } : null
+  if (parameter.state === 'unknown' || (parameter.isPerNamespace && !namespace))
+    return { state: 'unknown', values: [], refs: [] }
+  const refs = parameter.refs.filter(ref => !parameter.isPerNamespace || ref.namespace === namespace)
+  const values = refs.map(
+    ({ namespace, name }) =>
+      parameters.find(({ ref }) => ref.namespace === namespace && ref.name === name)?.values ?? null,
+  )
+  if (refs.length > 0) return { state: 'found', values, refs }
+  return { state: parameter.state === 'missing' ? 'missing' : 'unknown', values, refs }
+}
+
+function getViolations(
+  binding: CatalogBinding,
+  namespaces: readonly string[],
+  { policy, results }: PathInputs,
+): ReturnType<typeof getPolicyViolations> {
+  const names = new Set(namespaces)
+  // A result that names no listed binding may belong to any, unless each row is one Gatekeeper constraint.
+  const isOwn = ({ binding: name }: ViolationCount): boolean =>
+    name === undefined ||
+    name === binding.name ||
+    (binding.caption !== 'Constraint' && !policy.bindings.some(other => other.name === name))
+  const isHere = ({ objectNamespace }: ViolationCount): boolean =>
+    objectNamespace === undefined || names.has(objectNamespace)
+  return getPolicyViolations(policy, results, count => isHere(count) && isOwn(count))
+}
+
+function getResult(
+  state: CoverageState,
+  parameter: PathParameter | null,
+  violations: ReturnType<typeof getPolicyViolations>,
+  { policy, results }: PathInputs,
+): PathResult {
+  if (state === 'failing')
+    return { tone: 'bad', text: parameter ? 'Every matching request is denied' : 'Failing' }
+  if (!canApply(state)) return { tone: 'warning', text: 'Requests are not checked' }
+  if (state === 'mutated') return { text: 'Changes matching objects' }
+  if (violations?.count)
+    return { ...(violations.byEffect.denied > 0 && { tone: 'warning' }), text: formatViolations(violations) }
+  if (state === 'unknown' || violations?.isPartial) return { tone: 'unknown', text: 'Unknown' }
+  return violations?.isAudited
+    ? { tone: 'good', text: 'No violations' }
+    : { text: formatMissingResults(policy, results) }
+}

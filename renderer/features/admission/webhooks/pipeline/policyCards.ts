@@ -1,0 +1,113 @@
+import { urlFor } from '#renderer/routing/index.ts'
+import { describeResources } from '#shared/admission/model/format.ts'
+import type { PolicyFlavor } from '#shared/admission/model/policies.ts'
+import { type ContextId, isLoading } from '#shared/kube/index.ts'
+import { type CatalogPolicy, type PolicyCatalog, podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { pluralize } from '#shared/text/index.ts'
+import { describeEnforcement } from '../../detail/EnforcementBar.tsx'
+import { buildPolicyListings, getReach, type PolicyListing } from '../../policies/policyListings.ts'
+import { hasRequest, matchesRequest, type RequestFilter } from '../webhookFilter.ts'
+import type { Card, Stage } from './types.ts'
+
+/** The policies that the API server evaluates itself. Those of Kyverno and Gatekeeper run in their webhooks. */
+export function buildPolicyStages(
+  context: ContextId,
+  catalog: PolicyCatalog | null,
+  request: RequestFilter,
+): Readonly<Record<PolicyFlavor, Stage>> {
+  const listings = catalog === null ? [] : buildPolicyListings(narrowCatalog(catalog, request.namespace))
+  const isPending = catalog === null || isLoading(catalog.sources)
+  const isIncomplete = catalog?.sources.some(
+    ({ kind, state }) => state === 'unreadable' && kind.includes('AdmissionPolicy'),
+  )
+  const toStage = (flavor: PolicyFlavor, title: string): Stage => {
+    const members = listings.filter(({ policy }) => isMutating(policy) === (flavor === 'mutating'))
+    const shown = members.filter(listing => !listing.isUnused && isOnPath(listing, request))
+    const hiddenCount = members.length - shown.length
+    const hidden = hasRequest(request)
+      ? `${hiddenCount} not matched`
+      : `${pluralize(hiddenCount, 'applies', 'apply')} nowhere`
+    return {
+      title,
+      cards: shown.sort(compareListings).map(listing => toCard(context, listing, request)),
+      footer: isPending
+        ? 'Loading…'
+        : isIncomplete
+          ? 'Unknown: some could not be listed'
+          : hiddenCount > 0
+            ? hidden
+            : '',
+    }
+  }
+  return {
+    mutating: toStage('mutating', 'Mutating policies'),
+    validating: toStage('validating', 'Validating policies'),
+  }
+}
+
+function narrowCatalog(catalog: PolicyCatalog, namespace: string): PolicyCatalog {
+  const policies = catalog.policies.filter(
+    ({ webhooks, aliases }) => webhooks === undefined || aliases !== undefined,
+  )
+  if (namespace === '') return { ...catalog, policies }
+  const selected = catalog.namespaces?.find(({ name }) => name === namespace) ?? {
+    name: namespace,
+    labels: null,
+  }
+  return { ...catalog, policies, namespaces: [selected] }
+}
+
+function isOnPath({ policy, enforcement }: PolicyListing, request: RequestFilter): boolean {
+  if (!hasRequest(request)) return true
+  if (request.namespace !== '' && enforcement.segments.length === 0) return false
+  // The API server never calls a mutating policy for DELETE.
+  if (request.operation === 'DELETE' && isMutating(policy)) return false
+  const matches = ({
+    resourceRules,
+    excludedRules,
+  }: Pick<CatalogPolicy, 'resourceRules' | 'excludedRules'>): boolean => {
+    const exclusions = excludedRules.filter(
+      ({ resourceNames, apiVersions, scope }) =>
+        resourceNames.length === 0 && apiVersions.includes('*') && scope === '*',
+    )
+    const isExcluded =
+      request.operation !== '' && request.resource !== '' && matchesRequest(exclusions, request)
+    return !isExcluded && (resourceRules.length === 0 || matchesRequest(resourceRules, request))
+  }
+  return policy.resourceRules.length > 0 && matches(policy) && policy.bindings.some(matches)
+}
+
+const isMutating = ({ kind }: CatalogPolicy): boolean => kind.includes('Mutating')
+
+/** Broken policies, then Pod Security, which the API server checks first, then the widest. */
+function compareListings(a: PolicyListing, b: PolicyListing): number {
+  const rank = ({ problem, policy }: PolicyListing): number =>
+    problem?.tone === 'bad' ? 0 : problem?.tone === 'warning' ? 1 : policy.kind === podSecurityKind ? 2 : 3
+  return rank(a) - rank(b) || getReach(b) - getReach(a)
+}
+
+function toCard(context: ContextId, listing: PolicyListing, { namespace }: RequestFilter): Card {
+  const { key, name, policy, constraint, enforcement } = listing
+  // A parameter that is missing in another namespace does not affect this request.
+  const isElsewhere =
+    namespace !== '' &&
+    listing.problem?.id === 'parameter-missing' &&
+    enforcement.segments[0]?.state !== 'failing'
+  const problem = isElsewhere ? null : listing.problem
+  const status = problem?.label ?? describeEnforcement(enforcement)
+  return {
+    id: key,
+    title: name,
+    scope: describeResources(policy.resourceRules),
+    tone: problem?.tone,
+    status,
+    shortStatus:
+      problem?.label ?? describeEnforcement({ ...enforcement, segments: enforcement.segments.slice(0, 1) }),
+    weight: problem?.tone === 'bad' ? 'important' : 'active',
+    enforcement: problem ? undefined : enforcement,
+    target: {
+      type: 'link',
+      href: urlFor.policies(context, { policy: policy.id, binding: constraint?.id ?? '', rules: [] }),
+    },
+  }
+}
