@@ -26,14 +26,10 @@ const screenshots: readonly Screenshot[] = [
   {
     name: 'policies',
     path: 'policies?policy=validating/replica-limits',
-    prepare: page => page.locator('[data-view-active] [data-map-complete="true"]').waitFor(),
+    prepare: page => page.getByText(/objects audited/).waitFor(),
   },
   { name: 'coverage', path: 'coverage' },
-  {
-    name: 'webhooks',
-    path: 'webhooks',
-    prepare: page => page.getByRole('row', { name: /deadlock/ }).click(),
-  },
+  { name: 'webhooks', path: 'webhooks' },
   { name: 'findings', path: 'findings' },
   {
     name: 'trace',

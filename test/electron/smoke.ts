@@ -40,7 +40,7 @@ export async function smokeTest(
     await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
     await page.getByRole('link', { name: 'Webhooks' }).click()
-    await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Admission pipeline' })).toBeVisible()
     expect(await page.pageErrors()).toEqual([])
     await expect(page.addScriptTag({ content: 'void 0' })).rejects.toThrow(
       /Content Security Policy|TrustedScript/,

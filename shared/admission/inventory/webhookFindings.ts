@@ -243,7 +243,7 @@ export function createSlowChainFinding(chain: SlowChain): EntryFinding {
   const timeoutList = [...timeouts, ...(chain.webhooks.length > maxListedTimeouts ? ['…'] : [])].join(' + ')
   return createEntryFinding(
     'slow-chain',
-    `up to ${chain.seconds} s`,
+    `timeouts total ${chain.seconds} s`,
     `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${timeoutList}), but the request times out after ${requestDeadlineSeconds} s regardless of failurePolicy. Call order: ${formatNameList(
       chain.webhooks.map(item => item.name),
       6,

@@ -317,9 +317,9 @@ describe('chained timeouts', () => {
 
   it('are summed for webhooks that match the same request', () => {
     expect(getChainLabels(slowWebhook('a'), slowWebhook('b'), slowWebhook('c'))).toEqual([
-      'up to 45 s',
-      'up to 45 s',
-      'up to 45 s',
+      'timeouts total 45 s',
+      'timeouts total 45 s',
+      'timeouts total 45 s',
     ])
     expect(getChainLabels(slowWebhook('a'), slowWebhook('b'))).toEqual(['', ''])
   })
@@ -340,9 +340,9 @@ describe('chained timeouts', () => {
       rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] }],
     }
     expect(getChainLabels(slowWebhook('a'), slowWebhook('b'), slowWebhook('c', wildcardRules))).toEqual([
-      'up to 45 s',
-      'up to 45 s',
-      'up to 45 s',
+      'timeouts total 45 s',
+      'timeouts total 45 s',
+      'timeouts total 45 s',
     ])
   })
 

@@ -69,7 +69,7 @@ describe('native policies', () => {
     ])
     expect(actionsOf(row)).toEqual(['Deny', 'Warn', 'Audit'])
     expect(getPolicyStatus(row)).toEqual({ tone: 'good', label: 'Active' })
-    expect(coverageStates(row)).toEqual(['warned', 'exempt', 'enforced'])
+    expect(coverageStates(row)).toEqual(['warned', 'inactive', 'enforced'])
     expect(coverageReasons(row).slice(1)).toEqual([
       'The binding’s namespaceSelector requires tier=prod. The namespace has no label tier.',
       'The binding’s namespaceSelector matches: tier=prod.',
@@ -148,7 +148,7 @@ it('evaluates name patterns, exclusions and alternatives', () => {
       field: 'match',
       alternatives: [[namesCondition('c?')], [namesCondition('sho', 'kube-*')]],
     }),
-  ).toEqual(['enforced', 'enforced', 'exempt'])
+  ).toEqual(['enforced', 'enforced', 'inactive'])
 })
 
 it('lists the Pod Security levels in use, and treats an unlabeled namespace as unknown', () => {
@@ -159,8 +159,8 @@ it('lists the Pod Security levels in use, and treats an unlabeled namespace as u
       coverageStates(row),
     ]),
   ).toEqual([
-    ['baseline:latest', ['Warn'], ['warned', 'exempt', 'exempt']],
-    ['restricted:latest', ['Deny', 'Warn'], ['exempt', 'exempt', 'enforced']],
+    ['baseline:latest', ['Warn'], ['warned', 'inactive', 'inactive']],
+    ['restricted:latest', ['Deny', 'Warn'], ['inactive', 'inactive', 'enforced']],
   ])
   const allNamespaces = [...namespaces, toCatalogNamespace(namespace('unlabeled'))]
   expect(allNamespaces.map(item => computeCoverage(getNamespacePodSecurity(item), item).state)).toEqual([
@@ -188,10 +188,10 @@ it.each([
     now: createSources('').now,
   })
   expect(inventory.webhooks.map(item => coverageStates(webhookAsPolicy(item)))).toEqual([
-    ['exempt', 'exempt', state],
+    ['inactive', 'inactive', state],
   ])
   const failing = inventory.webhooks.map(item =>
     webhookAsPolicy(item, { status: 'failing', reason: 'EOF' } as never),
   )
-  expect(failing.map(coverageStates)).toEqual([['exempt', 'exempt', 'failing']])
+  expect(failing.map(coverageStates)).toEqual([['inactive', 'inactive', 'failing']])
 })

@@ -1,5 +1,6 @@
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { showWebhookTable } from '../pipeline.ts'
 
 let cluster: Cluster
 
@@ -88,9 +89,7 @@ test('shows externally created policies, webhooks and CRDs without a refresh', a
   await page.getByRole('link', { name: 'Webhooks' }).focus()
   await page.keyboard.press('Enter')
   await cluster.apply(webhookYaml)
-  const row = page
-    .getByRole('grid', { name: 'Webhooks in call order' })
-    .getByRole('row', { name: /defaults\.example\.com/ })
+  const row = (await showWebhookTable(page)).getByRole('row', { name: /defaults\.example\.com/ })
   await expect(row).toContainText('no Service')
   await expectAccessible(page)
 

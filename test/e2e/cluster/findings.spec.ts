@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { sectionTabs } from '../navigation.ts'
+import { showWebhookTable } from '../pipeline.ts'
 
 let cluster: Cluster
 let proxy: FaultProxy
@@ -81,7 +82,9 @@ test('shows API server metrics, and the age of the data after a lost connection'
     .click()
   await expect(page.getByRole('region', { name: /^Checks since/ })).toContainText(/Denied[1-9]/)
   await openView(page, 'Webhooks')
-  await expect(page.getByRole('row', { name: /no-backend.*Failing.*[1-9]\d* failed/ })).toBeVisible()
+  await expect(
+    (await showWebhookTable(page)).getByRole('row', { name: /no-backend.*Failing.*[1-9]\d* failed/ }),
+  ).toBeVisible()
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Read serving certificates' }).click()
   await expect(page.getByRole('button', { name: 'Read serving certificates' })).toHaveCount(0)
@@ -124,22 +127,20 @@ test('reports a wrong CA when testing a webhook, then the latency once the CA is
   await open({ kubeconfig: cluster.kubeconfig })
   await openFindings(page)
   await openView(page, 'Webhooks')
-  const row = page
-    .getByRole('grid', { name: 'Webhooks in call order' })
-    .getByRole('row', { name: /wrong-ca/ })
+  const row = (await showWebhookTable(page)).getByRole('row', { name: /wrong-ca/ })
   const status = page.getByRole('region', { name: 'Status', exact: true })
   await row.click()
   await expect(row).toContainText('Not verified')
-  await status.getByRole('button', { name: 'Test' }).click()
+  await page.getByRole('button', { name: 'Test', exact: true }).click()
   await expect(row).toContainText(/Failing.*certificate signed by unknown authority.*1 failed/)
   await expect(status.getByRole('note', { name: 'Cause' })).toContainText(/Ingress.*blocked/)
-  await status.getByRole('button', { name: 'Check TLS' }).click()
+  await page.getByRole('button', { name: 'Check TLS' }).click()
   await expect(status).toContainText('No Pods were found')
-  await expect(status.getByRole('button', { name: 'Check TLS' })).toBeEnabled()
+  await expect(page.getByRole('button', { name: 'Check TLS' })).toBeEnabled()
   await expectAccessible(page)
   await cluster.apply(manifest.replaceAll('CA_BUNDLE', caBundle))
   await expect(row).toContainText('Not verified')
-  await status.getByRole('button', { name: 'Test' }).click()
+  await page.getByRole('button', { name: 'Test', exact: true }).click()
   await expect(status).toContainText(/Test passed.*create Ingress default\/gatehouse-test · \d+\sms/)
   await expect(row).toContainText(/Slow.*1–2\.5 s/)
 })
@@ -161,7 +162,7 @@ test('does not present policies or changes as complete while a kind is loading',
   await openFindings(page)
   const main = page.getByRole('main')
   await openView(page, 'Policies')
-  await expect(main.getByRole('row', { name: /reserved-names.*Checking…/ })).toBeVisible()
+  await expect(main.getByRole('row', { name: /reserved-names.*Not audited/ })).toBeVisible()
   await expect(main).toContainText('Still loading MutatingAdmissionPolicy objects')
   await expect(main.getByText('1 of 1', { exact: true })).toHaveCount(0)
   await openView(page, 'Overview')
@@ -171,6 +172,6 @@ test('does not present policies or changes as complete while a kind is loading',
   await proxy.clearFaults(faultId)
   await expect(main).toContainText(/Read .* ago/)
   await openView(page, 'Policies')
-  await expect(main.getByRole('row', { name: /reserved-names.*Active/ })).toBeVisible()
+  await expect(main.getByRole('row', { name: /reserved-names.*(None|\d blocked)/ })).toBeVisible()
   await expect(main.getByText('1 of 1', { exact: true })).toBeVisible()
 })

@@ -32,7 +32,9 @@ test('shows the policies of a namespace, the coverage matrix and a conversion we
   await expect(cell).toContainText(
     'requires example.com/tenant=billing. The namespace has example.com/tenant=support.',
   )
-  await expect(matrix.getByRole('gridcell', { selected: true })).toHaveAccessibleName(`${namespace}: Exempt`)
+  await expect(matrix.getByRole('gridcell', { selected: true })).toHaveAccessibleName(
+    `${namespace}: Not applicable`,
+  )
   await expect(matrix.getByRole('gridcell', { selected: true })).toBeInViewport()
   await expect(matrix.getByRole('rowheader', { name: realisticFixture.policies[0] ?? '' })).toBeInViewport()
   expect(await matrix.getByRole('gridcell').count()).toBeLessThan(2000)

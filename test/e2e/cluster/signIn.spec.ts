@@ -146,7 +146,7 @@ test('the installed tarball works through nginx with an intermediate CA and an i
   await navigation(page)
     .getByRole('link', { name: /^Webhooks/ })
     .click()
-  await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toContainText('jobs.example.com')
+  await expect(page.getByRole('list', { name: 'Connection' })).toContainText('jobs.example.com')
 
   await navigation(page).getByRole('link', { name: 'Deployments' }).first().click()
   await page.getByRole('grid', { name: 'Deployments' }).getByRole('row', { name: /web/ }).dblclick()

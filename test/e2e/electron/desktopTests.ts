@@ -8,6 +8,7 @@ import type { Desktop, DesktopOptions, StartDesktop } from '../../electron/deskt
 import { isolatedEnv } from '../../support/cli.ts'
 import { readSavedSettings } from '../app.ts'
 import { openPods, pinTab } from '../navigation.ts'
+import { pipeline } from '../pipeline.ts'
 
 const screenshotDir = join(import.meta.dirname, '../../../test-results/electron')
 
@@ -384,7 +385,7 @@ async function testCrashRecovery(start: StartDesktop): Promise<void> {
   const desktop = await start()
   await expectSampleShown(desktop.page)
   await desktop.page.getByRole('link', { name: 'Webhooks' }).click()
-  await expect(desktop.page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
+  await expect(pipeline(desktop.page)).toBeVisible()
   await expect.poll(() => readSavedSettings({ dataFolder: desktop.home })).toContain('/webhooks')
   await stubMessageBoxes(desktop, 0)
   await desktop.evaluate(({ BrowserWindow }) => {
@@ -394,15 +395,15 @@ async function testCrashRecovery(start: StartDesktop): Promise<void> {
     .poll(async () => (await getMessageBoxes(desktop)).map(({ message }) => message))
     .toEqual(['The Gatehouse window crashed'])
   // Playwright cannot use a crashed page, so inspect the reloaded one through the main process.
-  const gridLabel = () =>
+  const pipelineLabel = () =>
     desktop.evaluate(
       ({ BrowserWindow }) =>
         BrowserWindow.getAllWindows()[0]?.webContents.executeJavaScript(
-          'document.querySelector("[role=grid]")?.getAttribute("aria-label")',
+          'document.querySelector("[aria-label$=pipeline]")?.getAttribute("aria-label")',
         ),
       null,
     )
-  await expect.poll(gridLabel).toBe('Webhooks in call order')
+  await expect.poll(pipelineLabel).toBe('Admission pipeline')
   await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.emit('unresponsive'), null)
   await expect
     .poll(async () => (await getMessageBoxes(desktop)).at(-1)?.message)

@@ -4,6 +4,7 @@ import { retry } from '../../support/platform/api.ts'
 import { admissionApiVersion, object, rule } from '../../support/platform/objects.ts'
 import { expectAccessible } from '../fixtures.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
+import { showWebhookTable } from '../pipeline.ts'
 import { expect, test } from '../platform.ts'
 
 /** Starts on Overview. An action is a click, a shortcut, or text followed by Enter. */
@@ -43,7 +44,7 @@ test('supports common policy tasks', async ({ page, openOverview }) => {
   const grid = page.getByRole('grid', { name: 'Policies' })
   const details = page.getByRole('region', { name: 'Policy details' })
 
-  await test.step('shows every policy of a namespace within three actions', async () => {
+  await test.step('job 5: shows every policy of a namespace within three actions', async () => {
     await runWithinThreeActions(
       page,
       () => page.keyboard.press('ControlOrMeta+k'),
@@ -94,7 +95,7 @@ test('supports common policy tasks', async ({ page, openOverview }) => {
     await button('Show both').click()
     await expect(grid.getByRole('row', { name: /cost-center/ })).toBeVisible()
     await openInSidebar(page, 'Webhooks')
-    const webhooks = page.getByRole('grid', { name: 'Webhooks in call order' })
+    const webhooks = await showWebhookTable(page)
     await expect(webhooks).toContainText('check-ignore-label.gatekeeper.sh')
     expect(await findClippedText(webhooks.locator('td, td > span'))).toEqual([])
   })
@@ -126,7 +127,7 @@ test('hides Edit and Create from a user with read-only access to policies', asyn
     await open({ kubeconfig: cluster.userKubeconfig('viewer') })
     await page.getByRole('row', { name: /127\.0\.0\.1/ }).dblclick()
     await goTo(page, 'policies')
-    await expect(page.getByRole('button', { name: 'Open in Playground' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Playground' })).toBeVisible()
     await expectAccessible(page)
     await expect(page.getByRole('button', { name: /^(Edit|Create policy)$/ })).toHaveCount(0)
   } finally {

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { openSection, sidebar } from '../navigation.ts'
+import { goTo, sidebar } from '../navigation.ts'
 
 async function openViolations(page: Page): Promise<void> {
-  await sidebar(page).getByRole('link', { name: 'Policies' }).click()
-  await openSection(page, 'Violations')
+  // Policies would start an audit in the background.
+  await goTo(page, 'audit')
 }
 
 test('groups, filters and saves reported and audited violations in one table', async ({ page, open }) => {
@@ -124,7 +124,12 @@ test('audits a draft policy', async ({ page, open }) => {
     const result = page.getByRole('region', { name: 'Result' })
     await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
     await page.getByRole('button', { name: 'Cancel' }).click()
-    await expect(result.getByText(/canceled after [\d,]+ of [\d,]+ objects\..*incomplete/)).toBeVisible()
+    await expect(result.getByRole('status').filter({ hasText: 'Canceled' })).toBeVisible()
+    await result.getByRole('button', { name: /not checked/ }).click()
+    await expect(page.getByRole('dialog')).toContainText(
+      /canceled after [\d,]+ of [\d,]+ objects\..*incomplete/,
+    )
+    await page.keyboard.press('Escape')
     await expect(result.getByRole('gridcell', { name: 'slow', exact: true }).first()).toBeVisible()
     await expectAccessible(page)
     await page.getByRole('button', { name: 'Save' }).click()

@@ -1,6 +1,7 @@
 import { sampled } from '../../support/soak.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openInSidebar, openPods } from '../navigation.ts'
+import { showWebhookTable } from '../pipeline.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
 test('navigates with lists, the palette and shortcuts', async ({ page, open }) => {
@@ -106,7 +107,7 @@ test('shows object tabs and admission views', async ({ page, open }) => {
 
   await test.step('lists webhooks in call order with certificates, endpoints and problems', async () => {
     await openInSidebar(page, 'Webhooks')
-    const grid = page.getByRole('grid', { name: 'Webhooks in call order' })
+    const grid = await showWebhookTable(page)
     await expect(grid.getByRole('row', { name: /tenant-quota .*expired/ })).toBeVisible()
     await page.setViewportSize({ width: 1024, height: 700 })
     const missingServiceRow = grid.getByRole('row', { name: /ledger-guard .*no Service/ })

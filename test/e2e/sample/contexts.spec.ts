@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { readSavedSettings, startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openInSidebar, openPods, pinTab, tabBar } from '../navigation.ts'
+import { pipeline } from '../pipeline.ts'
 
 const kubeconfig = (contexts: readonly { name: string; server: string; namespace?: string }[]): string =>
   JSON.stringify({
@@ -223,7 +224,7 @@ test('rejects a reused one-time link and restores tabs after a restart', async (
   await test.step('restores the tabs after a restart', async () => {
     await pinTab(page)
     await openInSidebar(page, 'Webhooks')
-    await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
+    await expect(pipeline(page)).toBeVisible()
     await expect.poll(() => readSavedSettings(app)).toContain('/webhooks')
     await page.goto('about:blank')
     await app.stop()

@@ -8,7 +8,7 @@ test('shows Kyverno and Gatekeeper in Policies, Webhooks and the map', async ({ 
   await goTo(page, 'policies?binding=RequiredAnnotation/labs-expiry')
   const grid = page.getByRole('grid', { name: 'Policies' })
   await expect(
-    grid.getByRole('row', { name: /labs-expiry \(requiredannotation\) Active Gatekeeper Deny .* 1 of/ }),
+    grid.getByRole('row', { name: /labs-expiry \(requiredannotation\) .* Gatekeeper Deny in 1 2 blocked/ }),
   ).toBeVisible()
   await page.setViewportSize({ width: 1024, height: 700 })
   await expect(grid.getByRole('columnheader', { name: 'Violations' })).toBeInViewport({ ratio: 0.99 })

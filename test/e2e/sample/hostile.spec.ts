@@ -6,6 +6,7 @@ import { expectSafeRendering } from '../hostile/inert.ts'
 import { allAttacks, attacks } from '../hostile/strings.ts'
 import { goTo } from '../navigation.ts'
 import { paletteStatus } from '../pasteError.ts'
+import { pipeline, showWebhookTable } from '../pipeline.ts'
 import { expandGroups, steps, tracePath, view } from '../trace.ts'
 
 /** Budget for the longest main-thread task on an idle machine. */
@@ -213,9 +214,9 @@ test('renders hostile content in the admission views as plain text', async ({ pa
 
   await test.step('lists, details and diagrams show hostile webhooks and policies as text', async () => {
     await navigate(page, `${routePrefix}/webhooks`)
-    const rows = page
-      .getByRole('grid', { name: 'Webhooks in call order' })
-      .getByRole('row', { name: /U\+202E/ })
+    await expect(pipeline(page)).toContainText('U+202E')
+    await expectSafeRendering(page, 'pipeline')
+    const rows = (await showWebhookTable(page)).getByRole('row', { name: /U\+202E/ })
     const webhookCount = 6
     await expect(rows).toHaveCount(webhookCount)
     for (let index = 0; index < webhookCount; index++) {

@@ -31,7 +31,7 @@ test('finds the cause of a pasted error', async ({ page, open }) => {
     const webhook = 'signatures.images.lanternfish.example'
     await pasteError(page, JSON.stringify({ message: `failed calling webhook "${webhook}": no endpoints` }))
     await page.keyboard.press('Enter')
-    await expect(page.locator('[data-webhook][aria-selected="true"]')).toContainText(webhook)
+    await expect(page.getByRole('list', { name: 'Connection' })).toContainText(webhook)
 
     await pasteError(
       page,

@@ -81,7 +81,7 @@ test('saves a report, and coverage, findings and access as CSV', async ({ page, 
   await goTo(page, 'coverage')
   const coverage = await saveCsv()
   expect(coverage).toMatch(/^Name,Engine,Resources,cert-manager,default,/)
-  expect(coverage).toMatch(/^images-from-our-registry,Kubernetes,deployments,Unknown,Exempt,/m)
+  expect(coverage).toMatch(/^images-from-our-registry,Kubernetes,deployments,Unknown,Not applicable,/m)
   await goTo(page, 'findings')
   await expect(
     page.getByText('Service has no ready endpoints').filter({ visible: true }).first(),

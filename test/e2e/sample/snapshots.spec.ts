@@ -185,7 +185,9 @@ test('opens the snapshot passed with --snapshot and marks the kinds that it does
   await expect(navigation.getByTitle('StatefulSets: not in the snapshot')).toBeVisible()
   await expect(navigation.getByTitle('Pods', { exact: true }).first()).toBeVisible()
   await navigation.getByRole('link', { name: 'Webhooks' }).click()
-  await expect(main.getByRole('row', { name: /guard\.example\.org/ })).toContainText('not in snapshot')
+  await expect(main.getByRole('list', { name: 'Connection' })).toContainText(
+    /guard\.example\.org.*Not in snapshot/,
+  )
   await expect(main).not.toContainText('does not exist')
   await expect(main).not.toContainText('acts on nothing')
   await expectAccessible(page)

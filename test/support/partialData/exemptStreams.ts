@@ -33,5 +33,9 @@ export const exemptStreams: Readonly<Record<string, readonly (keyof Contract)[]>
     'terminals.output',
     'tables.yaml',
   ],
-  'an empty result only hides a label or an optional control': ['access.flowSchemaName', 'usage.prometheus'],
+  'an empty result only hides a label or an optional control': [
+    'access.flowSchemaName',
+    'admission.parameters',
+    'usage.prometheus',
+  ],
 }

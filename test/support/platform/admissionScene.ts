@@ -135,13 +135,15 @@ function configuration(
   return object(admissionApiVersion, `${phase}WebhookConfiguration`, name, { webhooks })
 }
 
-/** Webhooks for the operator's own resources, which nothing calls. */
+const quietResources = ['podtemplates', 'limitranges', 'resourcequotas', 'replicationcontrollers']
+
+/** Webhooks that nothing calls. */
 function operatorWebhooks(phase: 'Mutating' | 'Validating', name: string, count: number): KubeObject {
   const webhooks = Array.from({ length: count }, (_, index) =>
     webhook(
       `${phase.toLowerCase()}-${index}.${name}.example.com`,
       served('/'),
-      rule('', 'podtemplates'),
+      rule('', quietResources[index] ?? ''),
       inNamespace('data'),
     ),
   )
@@ -168,7 +170,7 @@ const webhooks: readonly KubeObject[] = [
     }),
   ),
   operatorWebhooks('Validating', 'backup-operator', 4),
-  operatorWebhooks('Validating', 'queue-operator', 3),
+  operatorWebhooks('Validating', 'queue-operator', 4),
   configuration(
     'Validating',
     'route-guard',
@@ -191,8 +193,8 @@ const webhooks: readonly KubeObject[] = [
   ),
 ]
 
-/** Longer than a tenth of the timeout, which is the smallest histogram bucket that counts as slow. */
-const slowCallMs = 2600
+/** Above a quarter of the webhook's timeout, which counts as slow. */
+const slowCallMs = 1200
 
 /**
  * The faults: `route-guard` blocks Ingresses, `spend-guard` is bypassed, and `service-type` lacks a parameter.

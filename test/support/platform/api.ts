@@ -99,6 +99,10 @@ export class Api {
     return this.send('POST', collectionPath(object), object)
   }
 
+  dryRun(object: KubeObject): Promise<KubeObject> {
+    return this.send('POST', `${collectionPath(object)}?dryRun=All`, object)
+  }
+
   async list(path: string): Promise<readonly KubeObject[]> {
     return (await this.send('GET', path)).items as KubeObject[]
   }

@@ -50,6 +50,7 @@ export const exemptOutputs: Readonly<Record<string, readonly (keyof Contract)[]>
     'usage.prometheus',
     'usage.history',
   ],
+  'reads only the metadata of a Secret, which parameters.test.ts checks': ['admission.parameters'],
   'reads only workloads, Services or finalizers, and never sends a Secret': [
     'admission.testWebhook',
     'forwards.choices',

@@ -2,6 +2,7 @@ import { afterEach, expect, it } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ObjectWatch } from '#main/cluster/watch/index.ts'
 import { type Clock, Observable, systemClock } from '#shared/async/index.ts'
+import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import { AuditSession } from './auditSession.ts'
@@ -31,6 +32,8 @@ function makeResourceInfo(kind: string, overrides: Partial<ResourceInfo>): Resou
 const servedResources = [
   ...policyKinds.map(kind => makeResourceInfo(kind, {})),
   makeResourceInfo('ConfigMap', { group: '', namespaced: true }),
+  makeResourceInfo('Secret', { group: '', namespaced: true }),
+  makeResourceInfo('Pod', { group: '', namespaced: true }),
   makeResourceInfo('Namespace', { group: '' }),
 ]
 
@@ -76,6 +79,7 @@ interface RunOptions {
   /** Kinds whose watches never sync. */
   readonly stalledKinds?: readonly string[]
   readonly clock?: Clock
+  readonly request?: Partial<AuditRequest>
   readonly batchTimeoutMs?: number
   readonly onChange?: (session: AuditSession) => void
 }
@@ -126,7 +130,7 @@ async function runAudit(objects: readonly KubeObject[], overrides: RunOptions = 
     sourcesFor,
     onChange: () => onChange(session),
   }
-  const session: AuditSession = new AuditSession(options, { context: 'c' })
+  const session: AuditSession = new AuditSession(options, { context: 'c', ...overrides.request })
   sessions.push(session)
   await session.ended
   return session
@@ -233,3 +237,55 @@ it('names an object and a policy that time out, and keeps the other results', as
   })
   expect(await session.findings()).toHaveLength(2)
 }, 120_000)
+
+const forResources = (...resources: readonly string[]): KubeObject => ({
+  ...policy,
+  spec: {
+    matchConstraints: {
+      resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources }],
+    },
+    validations: [{ expression: 'false' }],
+  },
+})
+
+it.each([
+  [{}, ['ConfigMap', 'Secret']],
+  [{ isBackground: true }, ['ConfigMap']],
+] as const)('lists Secrets only if the user started the audit: %o', async (request, kinds) => {
+  const objects = [
+    forResources('configmaps', 'secrets'),
+    binding,
+    namespace,
+    configMap,
+    { ...configMap, kind: 'Secret' },
+  ]
+  const session = await runAudit(objects, { request, clock: systemClock })
+  expect((await session.findings()).map(({ object }) => object.kind)).toEqual(kinds)
+  expect(session.getCaveats().gaps).toHaveLength(2 - kinds.length)
+})
+
+it('evaluates nothing in the background of a large cluster', async () => {
+  const objects = [policy, binding, namespace, ...Array(10_001).fill(configMap)]
+  const session = await runAudit(objects, { request: { isBackground: true }, clock: systemClock })
+  expect(session.view()).toMatchObject({ state: 'failed', done: 0, error: { reason: 'LimitExceeded' } })
+})
+
+it('reports the strictest Pod Security mode of each level that a Pod violates', async () => {
+  const modes = { enforce: 'baseline', warn: 'restricted', audit: 'restricted' }
+  const labels = Object.fromEntries(
+    Object.entries(modes).map(([mode, level]) => [`pod-security.kubernetes.io/${mode}`, level]),
+  )
+  const pod = (name: string, hostPID: boolean) => ({
+    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace: 'a' } },
+    spec: { hostPID, containers: [{ name: 'app' }] },
+  })
+  const objects = [{ ...namespace, metadata: { name: 'a', labels } }, pod('host', true), pod('plain', false)]
+  const session = await runAudit(objects, { request: { includesPodSecurity: true }, clock: systemClock })
+  expect(
+    (await session.findings()).map(({ object, effect, policy }) => `${object.name} ${effect} ${policy}`),
+  ).toEqual([
+    'host denied baseline:latest',
+    'host warned restricted:latest',
+    'plain warned restricted:latest',
+  ])
+})

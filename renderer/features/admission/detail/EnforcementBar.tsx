@@ -25,8 +25,14 @@ export function describeEnforcement({ segments, elsewhere }: Enforcement): strin
   )
 }
 
+interface EnforcementBarProps {
+  readonly enforcement: Enforcement
+  /** The bar does not shrink for its text, so that the bars of a table can be compared. */
+  readonly isAligned?: boolean
+}
+
 /** The share of namespaces in which a policy denies, warns or audits, followed by the counts. */
-export function EnforcementBar({ enforcement }: { readonly enforcement: Enforcement }): ReactNode {
+export function EnforcementBar({ enforcement, isAligned }: EnforcementBarProps): ReactNode {
   const { segments, total, elsewhere } = enforcement
   const parts = elsewhere
     ? [{ state: elsewhere.state, count: 1 }]
@@ -35,13 +41,13 @@ export function EnforcementBar({ enforcement }: { readonly enforcement: Enforcem
   const text = describeEnforcement(enforcement)
   return (
     <span className={styles.enforcement} title={text}>
-      <span className={styles.bar}>
+      <span className={isAligned ? styles.aligned : styles.bar}>
         {parts.map(({ state, count }) => (
           <span key={state} className={styles.segment} data-state={state} style={{ flexGrow: count }} />
         ))}
         <span style={{ flexGrow: offCount }} />
       </span>
-      <span className="truncated">{text}</span>
+      <span className={styles.text}>{text}</span>
     </span>
   )
 }

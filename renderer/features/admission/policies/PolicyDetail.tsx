@@ -55,7 +55,7 @@ export function PolicyDetail({ context, row, namespaces, audit, selection }: Pol
       <ScrollRegion ref={scroller} className={detailStyles.scroller} aria-label="Policy details">
         {summary !== '' && <p className={styles.summary}>{summary}</p>}
         {policy.bindings.length > 0 && (
-          <PolicyGraph key={row.key} {...{ context, policy, namespaces, audit }} />
+          <PolicyGraph key={row.key} name={row.shortName} {...{ context, policy, namespaces, audit }} />
         )}
         <Problems row={row} />
         <div className={styles.columns}>

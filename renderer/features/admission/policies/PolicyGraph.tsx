@@ -25,6 +25,7 @@ import {
 import { getRunScope, type PolicyAudit } from './usePolicyAudit.ts'
 
 interface PolicyGraphProps extends ContextProps {
+  readonly name: string
   readonly policy: CatalogPolicy
   readonly namespaces: PolicyCatalog['namespaces']
   readonly audit: PolicyAudit
@@ -32,9 +33,10 @@ interface PolicyGraphProps extends ContextProps {
 
 const maxBranches = 4
 const maxObjects = 3
+const labelPrefixPattern = /[\w.-]+\//g
 
 /** Draws a policy from its bindings to the namespaces, their parameter values and the results. */
-export function PolicyGraph({ context, policy, namespaces, audit }: PolicyGraphProps): ReactNode {
+export function PolicyGraph({ context, name, policy, namespaces, audit }: PolicyGraphProps): ReactNode {
   const hasObjects = policy.bindings.some(({ parameter }) => parameter !== null)
   const parameters = useStream(
     'admission.parameters',
@@ -66,8 +68,8 @@ export function PolicyGraph({ context, policy, namespaces, audit }: PolicyGraphP
       ))}
       <div className={styles.root}>
         <Box tone={isMissing ? 'unknown' : undefined}>
-          <strong>{isMissing ? 'Not available' : policy.engine}</strong>
-          <span className="secondary-text">{describeRules(policy.resourceRules)}</span>
+          <strong className="line-clamp">{isMissing ? 'Not available' : name}</strong>
+          <span className="line-clamp secondary-text">{describeRules(policy.resourceRules)}</span>
         </Box>
       </div>
       <Branches className={styles.bindings} noun="binding">
@@ -120,7 +122,10 @@ function Binding({ context, binding, paths, hasParameters }: BindingProps): Reac
       aria-label={`${binding.caption} ${binding.name}`}
       data-failing={paths[0]?.result.tone === 'bad' || undefined}
     >
-      <div className={styles.node} title={[binding.name, ...binding.restrictions].join('\n')}>
+      <div
+        className={styles.node}
+        title={[binding.name, formatBindingScope(binding), ...binding.restrictions].join('\n')}
+      >
         <Box>
           <strong>
             {binding.ref ? <a href={urlFor.object(context, binding.ref)}>{title}</a> : title}
@@ -129,7 +134,13 @@ function Binding({ context, binding, paths, hasParameters }: BindingProps): Reac
             )}
           </strong>
           <span className="line-clamp secondary-text">
-            <BreakableName name={binding.ref === null ? binding.name : formatBindingScope(binding)} />
+            <BreakableName
+              name={
+                binding.ref === null
+                  ? binding.name
+                  : formatBindingScope(binding).replace(labelPrefixPattern, '')
+              }
+            />
           </span>
         </Box>
       </div>
@@ -194,7 +205,7 @@ function Parameter({ context, binding, parameter: { state, values, refs } }: Par
     <>
       {values.slice(0, maxObjects).map((item, index) => {
         const ref = refs[index]
-        const content = item?.fields.length ? <Values values={item} /> : label
+        const content = item?.fields.length ? renderValues(item) : label
         return ref ? (
           <a key={ref.name} className={styles.values} href={urlFor.object(context, ref)} title={label}>
             {content}
@@ -210,7 +221,7 @@ function Parameter({ context, binding, parameter: { state, values, refs } }: Par
   )
 }
 
-function Values({ values: { fields, omittedCount } }: { readonly values: ParameterValues }): ReactNode {
+function renderValues({ fields, omittedCount }: ParameterValues): ReactNode {
   return fields.map(({ label, text }, index) => (
     <span key={`${label} ${text}`} className="block">
       <span className="secondary-text">{label}:</span> <strong>{text}</strong>

@@ -48,13 +48,13 @@ function Cell({ row, column }: Readonly<{ row: PolicyRow; column: string }>): Re
         <>
           <span className={styles.icon}>{row.tone && <StatusIcon tone={row.tone} />}</span>
           <span className={styles.rowName} title={row.name}>
-            {row.name}
+            {row.shortName}
           </span>
         </>
       )
     case columnNames.rule:
       return (
-        <span className={row.summary ? styles.text : styles.quiet} title={getRuleText(row)}>
+        <span className={styles.text} title={getRuleText(row)}>
           {getRuleText(row)}
         </span>
       )
@@ -71,6 +71,6 @@ function Cell({ row, column }: Readonly<{ row: PolicyRow; column: string }>): Re
         </span>
       )
     default:
-      return <EnforcementBar enforcement={row.enforcement} />
+      return <EnforcementBar enforcement={row.enforcement} isAligned />
   }
 }

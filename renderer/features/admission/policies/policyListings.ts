@@ -16,6 +16,8 @@ import { capitalize } from '#shared/text/index.ts'
 export interface PolicyListing {
   readonly key: string
   readonly name: string
+  /** Without the domain that the policies of a library share. */
+  readonly shortName: string
   readonly policy: CatalogPolicy
   readonly constraint?: CatalogBinding
   /** The rule in its author's words. Can be empty. */
@@ -28,20 +30,34 @@ export interface PolicyListing {
 
 export function buildPolicyListings({ policies, namespaces }: PolicyCatalog): readonly PolicyListing[] {
   const getEnforcement = createEnforcementResolver(namespaces)
-  return policies.flatMap(toListEntries).map(entry => {
+  const entries = policies.flatMap(toListEntries)
+  const shorten = createNameShortener(entries.map(({ name }) => name))
+  return entries.map(entry => {
     const { policy } = entry
+    const name = policy.kind === podSecurityKind ? `Pod Security ${entry.name}`.trim() : entry.name
     const enforcement = getEnforcement(policy)
     const unused = isUnused(policy, enforcement)
     const [worst] = unused ? [] : getActionableProblems(policy)
     return {
       ...entry,
-      name: policy.kind === podSecurityKind ? `Pod Security ${entry.name}` : entry.name,
+      name,
+      shortName: policy.kind === podSecurityKind ? name : shorten(name),
       summary: summarizePolicy(policy),
       enforcement,
       isUnused: unused,
       problem: worst ? { id: worst.id, tone: toneOfFinding(worst), label: capitalize(worst.label) } : null,
     }
   })
+}
+
+/** Drops the part after the first dot if other names have it too, and the rest is unique. */
+function createNameShortener(names: readonly string[]): (name: string) => string {
+  const getHead = (name: string): string => name.split('.', 1)[0] ?? ''
+  const getTail = (name: string): string => name.slice(getHead(name).length)
+  const byHead = Map.groupBy(names, getHead)
+  const byTail = Map.groupBy(names, getTail)
+  return name =>
+    byHead.get(getHead(name))?.length === 1 && byTail.get(getTail(name))?.length !== 1 ? getHead(name) : name
 }
 
 /** The number of namespaces in which the policy denies, and then in which it applies, as one sort key. */

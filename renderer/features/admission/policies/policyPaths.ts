@@ -174,8 +174,7 @@ function getResult(
   violations: ReturnType<typeof getPolicyViolations>,
   { policy, results }: PathInputs,
 ): PathResult {
-  if (state === 'failing')
-    return { tone: 'bad', text: parameter ? 'Every matching request is denied' : 'Failing' }
+  if (state === 'failing') return { tone: 'bad', text: parameter ? 'Denies every request' : 'Failing' }
   if (!canApply(state)) return { tone: 'warning', text: 'Requests are not checked' }
   if (state === 'mutated') return { text: 'Changes matching objects' }
   if (violations?.count)

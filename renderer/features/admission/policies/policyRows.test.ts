@@ -1,95 +1,132 @@
 import { expect, it } from 'vitest'
-import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
-import { buildNativeCatalog } from '#shared/policy/catalog/native.ts'
-import { binding, loadedList, namespace, policy, servedApis } from '#test/support/admission/cluster.ts'
+import { toParameterValues } from '#shared/policy/catalog/parameterValues.ts'
+import { createCatalog, inNamespaces, matching } from '#test/support/admission/catalog.ts'
+import { binding, namespace, policy } from '#test/support/admission/cluster.ts'
+import { buildPolicyListings } from './policyListings.ts'
+import { buildPolicyPaths } from './policyPaths.ts'
 import { buildPolicyRows, filterRows, noFilter } from './policyRows.ts'
 import type { PolicyResults } from './violations.ts'
 
-const specMatching = (operation: string, resource: string) => ({
-  matchConstraints: {
-    resourceRules: [{ operations: [operation], apiGroups: ['*'], apiVersions: ['*'], resources: [resource] }],
-  },
-})
-const namespacesColumn = 5
-const violationsColumn = 6
-const namespaces = loadedList(namespace('ci'), namespace('shop', { tier: 'prod' }))
-const prodSelector = { matchResources: { namespaceSelector: { matchLabels: { tier: 'prod' } } } }
-const catalog = buildPolicyCatalog(namespaces, [
-  buildNativeCatalog({
-    policies: {
-      validating: loadedList(
-        policy('all', specMatching('CREATE', '*')),
-        policy('no-delete', specMatching('DELETE', 'configmaps')),
-        policy('unbound'),
-      ),
-      mutating: loadedList(),
-    },
-    bindings: {
-      validating: loadedList(binding('a', 'all', prodSelector), binding('b', 'no-delete')),
-      mutating: loadedList(),
-    },
-    namespaces,
-    servedApis,
-    parameters: () => loadedList(),
-  }),
+const catalog = createCatalog([
+  namespace('ci'),
+  namespace('shop', { tier: 'prod' }),
+  policy('all', matching('*')),
+  policy('no-delete', matching('configmaps', 'DELETE')),
+  policy('unbound'),
+  binding('a', 'all', inNamespaces({ tier: 'prod' })),
+  binding('b', 'no-delete'),
+  binding('c', 'absent'),
 ])
+const listings = buildPolicyListings(catalog)
 
-function createResults(view: object, request: object = {}, counts: readonly object[] = []): PolicyResults {
-  const finishedView = { runId: 'a', state: 'done', durationMs: 10, gaps: [], totals: { omitted: 0 } }
+function createResults(
+  audit: object | null,
+  counts: readonly object[] = [],
+  fields: object = {},
+): PolicyResults {
   return {
-    run: {
-      request: { context: 'c', ...request },
-      view: { ...finishedView, ...view },
-      error: null,
-      endedAt: 100,
-    },
+    audit: audit && { runId: 'a', gaps: [], totals: { omitted: 0 }, ...audit },
     summary: { run: 'a', gaps: [], counts },
+    auditedIds: new Set(['validating/all', 'validating/no-delete']),
+    isAuditing: false,
+    ...fields,
   } as unknown as PolicyResults
 }
-const counts = (count: number, rest: object = {}) => [
-  { kind: 'ValidatingAdmissionPolicy', policy: 'all', namespace: '', count, reported: 0, ...rest },
-]
+const count = (byEffect: Record<string, number>, rest: object = {}) => ({
+  ...{ kind: 'ValidatingAdmissionPolicy', policy: 'all', namespace: '', reported: 0, byEffect },
+  count: Object.values(byEffect).reduce((sum, value) => sum + value, 0),
+  ...rest,
+})
+const namesOf = (rows: readonly { name: string }[]) => rows.map(({ name }) => name)
 
-it('lists problems first and counts namespaces', () => {
-  expect(
-    buildPolicyRows(catalog, null, false).map(({ name, cells }) => [name, cells[namespacesColumn]]),
-  ).toEqual([
-    ['unbound', '–'],
-    ['all', '1 of 2'],
-    ['no-delete', 'All'],
+it('lists broken policies, then those that block objects, then the widest, then unused ones', () => {
+  expect(namesOf(buildPolicyRows(listings, createResults({})))).toEqual([
+    'absent',
+    'no-delete',
+    'all',
+    'unbound',
   ])
-  expect(buildPolicyRows(catalog, null, true).map(({ status }) => status.tone)).not.toContain('good')
+  const rows = buildPolicyRows(listings, createResults({}, [count({ denied: 1 })]))
+  expect(rows.map(({ name, tone }) => `${name} ${tone}`)).toEqual([
+    'absent bad',
+    'all warning',
+    'no-delete undefined',
+    'unbound undefined',
+  ])
 })
 
 it.each([
   [{ text: 'not BOUND' }, ['unbound']],
   [{ namespace: 'ci' }, ['no-delete']],
-  [{ resource: 'pods' }, ['unbound', 'all']],
+  [{ resource: 'pods' }, ['all', 'unbound']],
   [{ engine: 'Pod Security' }, []],
 ])('filters by %o', (filter, names) => {
-  const rows = filterRows(
-    buildPolicyRows(catalog, null, false),
-    { ...noFilter, ...filter },
-    catalog.namespaces,
-  )
-  expect(rows.map(({ name }) => name)).toEqual(names)
+  const rows = buildPolicyRows(listings, createResults(null))
+  expect(namesOf(filterRows(rows, { ...noFilter, ...filter }, catalog.namespaces))).toEqual(names)
 })
 
 it.each([
-  ['a finished audit', createResults({}), '0'],
-  ['an audit with violations', createResults({}, {}, counts(3)), '3'],
-  ['a partial result', createResults({}, {}, counts(0, { isPartial: true })), 'Unknown'],
-  ['a load error', createResults({ gaps: [{}] }, {}, counts(3)), '3+'],
-  ['counts that lag behind the audit', createResults({ runId: 'b' }), 'Not audited'],
-  ['reported violations only', createResults({ state: 'cancelled' }, {}, counts(3, { reported: 2 })), '2'],
-  ['a canceled audit', createResults({ state: 'cancelled' }), 'Not audited'],
-  ['an audit of a draft', createResults({}, { draft: '' }), 'Not audited'],
-  ['an audit of another policy', createResults({}, { policies: ['no-delete'] }), 'Not audited'],
-  ['an audit older than the policy', createResults({ durationMs: 200 }), 'Not audited'],
-])('fills the Violations column for %s', (_, audit, text) => {
-  expect(buildPolicyRows(catalog, audit, false).map(({ cells }) => cells[violationsColumn])).toEqual([
-    'Not audited',
-    text,
-    'Not audited',
+  ['a finished audit', createResults({}), 'None'],
+  [
+    'an audit with violations',
+    createResults({}, [count({ denied: 14, warned: 3 })]),
+    '14 blocked · 3 warned',
+  ],
+  ['a partial result', createResults({}, [count({}, { isPartial: true })]), 'Unknown'],
+  ['a load error', createResults({ gaps: [{}] }, [count({ denied: 3 })]), '3+ blocked'],
+  ['skipped Secrets', createResults({ skipsSecrets: true }), 'Unknown'],
+  ['reported violations only', createResults(null, [count({ denied: 3 }, { reported: 2 })]), '2 reported'],
+  ['an unfinished audit', createResults(null), 'Not audited'],
+  ['a running audit', createResults(null, [], { isAuditing: true }), 'Auditing…'],
+  ['an audit older than the policy', createResults({}, [], { auditedIds: new Set() }), 'Not audited'],
+])('fills the Violations column for %s', (_, results, text) => {
+  const resultsByName = Object.fromEntries(
+    buildPolicyRows(listings, results).map(row => [row.name, row.result]),
+  )
+  expect(resultsByName).toEqual({
+    absent: 'Policy missing',
+    all: text,
+    'no-delete': 'Not audited',
+    unbound: 'Not bound',
+  })
+})
+
+it('groups the namespaces that have the same parameter values and result', () => {
+  const limits = { a: '3', b: '3', c: '3', d: '9' }
+  const configMaps = Object.keys(limits).map(name => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'limits', namespace: name },
+  }))
+  const { policies, namespaces } = createCatalog([
+    ...[...'abcde'].map(name => namespace(name)),
+    ...configMaps,
+    policy('all', { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }),
+    binding('a', 'all', { paramRef: { name: 'limits', parameterNotFoundAction: 'Deny' } }),
   ])
+  const resource = { group: '', version: 'v1', resource: 'configmaps' }
+  const parameters = Object.entries(limits).map(([name, max]) => ({
+    ref: { resource, namespace: name, name: 'limits' },
+    values: toParameterValues({ data: { max } }),
+  }))
+  const describePaths = (results: PolicyResults) =>
+    policies
+      .flatMap(item => buildPolicyPaths({ policy: item, namespaces, parameters, results }))
+      .flatMap(({ paths }) => paths)
+      .map(({ namespaces, parameter, result }) => [
+        namespaces?.join(),
+        parameter?.values[0]?.fields[0]?.text,
+        result.text,
+        result.tone,
+      ])
+  expect(
+    describePaths(createResults({}, [count({ denied: 2 }, { binding: 'a', objectNamespace: 'b' })])),
+  ).toEqual([
+    ['e', undefined, 'Denies every request', 'bad'],
+    ['b', '3', '2 blocked', 'warning'],
+    ['a,c', '3', 'No violations', 'good'],
+    ['d', '9', 'No violations', 'good'],
+  ])
+  for (const results of [createResults(null), createResults({ gaps: [{}] })])
+    expect(describePaths(results).map(path => path[3])).not.toContain('good')
 })

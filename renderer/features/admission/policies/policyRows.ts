@@ -8,7 +8,7 @@ import type { Column } from '#shared/ipc/index.ts'
 import { actionsOf, getPolicyProblems } from '#shared/policy/catalog/catalog.ts'
 import { canApply, computeCoverage } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import { pluralize, splitFilterTerms } from '#shared/text/index.ts'
+import { pluralize, splitFilterTerms, truncate } from '#shared/text/index.ts'
 import { getReach, type PolicyListing } from './policyListings.ts'
 import {
   formatMissingResults,
@@ -37,6 +37,7 @@ export interface PolicyFilter {
 
 export const noFilter: PolicyFilter = { text: '', engine: '', namespace: '', resource: '' }
 
+const maxRuleLength = 200
 const collator = new Intl.Collator('en', { numeric: true })
 const tonesWorstFirst: readonly (Tone | undefined)[] = ['bad', 'warning', 'unknown', undefined]
 
@@ -94,7 +95,11 @@ export function buildPolicyTable(
 ): PolicyTable {
   const barColumn = namespaces === null ? 'Namespaces' : pluralize(namespaces.length, 'namespace')
   const definitions: readonly (readonly [string, string, (row: PolicyRow, index: number) => string])[] = [
-    [columnNames.name, 'Name of the policy, or of a Gatekeeper constraint and its template', row => row.name],
+    [
+      columnNames.name,
+      'Name of the policy, or of a Gatekeeper constraint and its template',
+      row => row.shortName,
+    ],
     [columnNames.rule, 'The policy’s own message or description', getRuleText],
     [columnNames.engine, 'The component that evaluates the policy', row => row.policy.engine],
     [
@@ -114,19 +119,23 @@ export function buildPolicyTable(
     rows: rows.map((row, index) => ({
       key: row.key,
       namespace: '',
-      name: row.name,
+      name: row.shortName,
       cells: shown.map(([, , getCell]) => getCell(row, index)),
     })),
     widths: {
       [columnNames.engine]: 100,
-      [barColumn]: isNarrow ? 210 : 280,
+      [barColumn]: isNarrow ? 240 : 300,
       [columnNames.violations]: isNarrow ? 150 : 180,
     },
   }
 }
 
+/** Without a message or a description, the first expression says the most. */
 export function getRuleText({ summary, policy }: PolicyListing): string {
-  return summary || describeRules(policy.resourceRules)
+  const code = policy.rules.find(({ path }) => /(validations|mutations)\[/.test(path))?.code
+  return (
+    summary || truncate(code?.text.replace(/\s+/g, ' ') ?? describeRules(policy.resourceRules), maxRuleLength)
+  )
 }
 
 function getSearchText({ name, policy, summary }: PolicyListing): string {

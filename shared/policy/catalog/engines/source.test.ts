@@ -83,7 +83,7 @@ it('explains why a policy is enforced, exempt or failing in a namespace', () => 
   )
   const webhookWithSelector = gatekeeperWebhook('namespaceSelector: {matchLabels: {checked: always}}')
   expect(describeCoverage(buildRows([template(), constraint(), webhookWithSelector]), 'shop')).toMatch(
-    /^exempt: The namespaceSelector of webhook/,
+    /^inactive: The namespaceSelector of webhook/,
   )
   expect(describeCoverage(buildRows([validatingPolicy()]), 'shop')).toMatch(/^failing: No Kyverno webhook/)
 })
@@ -116,12 +116,12 @@ it.each([
   ['warned', 'warned', gatekeeperOnNamespaces('scope: Cluster')],
   ['inactive', 'inactive', gatekeeperOnNamespaces('scope: Namespaced')],
   ['warned', 'exempt', gatekeeperOnNamespaces('excludedNamespaces: [lab]')],
-  ['warned', 'exempt', gatekeeperOnNamespaces('name: sh*')],
-  ['warned', 'exempt', gatekeeperOnNamespaces('labelSelector: {matchLabels: {team: shop}}')],
+  ['warned', 'inactive', gatekeeperOnNamespaces('name: sh*')],
+  ['warned', 'inactive', gatekeeperOnNamespaces('labelSelector: {matchLabels: {team: shop}}')],
   ['enforced', 'enforced', kyvernoOnNamespaces('')],
-  ['enforced', 'exempt', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
+  ['enforced', 'inactive', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
   ['enforced', 'exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
-  ['exempt', 'exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
+  ['inactive', 'inactive', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
 ])('reports the Namespace shop as %s and lab as %s (case %#)', (shopState, labState, manifests) => {
   const rows = buildRows(manifests.map(manifest => manifest.replaceAll('configmaps', 'namespaces')))
   const states = ['shop', 'lab'].map(name => describeCoverage(rows, name, { team: name }).split(':')[0])

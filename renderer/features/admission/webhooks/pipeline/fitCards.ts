@@ -13,8 +13,10 @@ export const itemHeights = { full: 68, compact: 32, fold: 32 } as const
 /** Each step applies to the last cards first. */
 const steps: readonly (readonly [Card['weight'], Form])[] = [
   ['active', 'compact'],
+  ['risk', 'compact'],
   ['quiet', 'folded'],
   ['active', 'folded'],
+  ['risk', 'folded'],
   ['important', 'compact'],
 ]
 

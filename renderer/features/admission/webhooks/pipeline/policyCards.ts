@@ -46,15 +46,26 @@ export function buildPolicyStages(
 }
 
 function narrowCatalog(catalog: PolicyCatalog, namespace: string): PolicyCatalog {
-  const policies = catalog.policies.filter(
+  const native = catalog.policies.filter(
     ({ webhooks, aliases }) => webhooks === undefined || aliases !== undefined,
   )
+  const policies = mergePodSecurity(native)
   if (namespace === '') return { ...catalog, policies }
   const selected = catalog.namespaces?.find(({ name }) => name === namespace) ?? {
     name: namespace,
     labels: null,
   }
   return { ...catalog, policies, namespaces: [selected] }
+}
+
+/** One card for all levels. It links to the first. */
+function mergePodSecurity(policies: readonly CatalogPolicy[]): readonly CatalogPolicy[] {
+  const levels = policies.filter(({ kind }) => kind === podSecurityKind)
+  const bindings = levels.flatMap(level => level.bindings)
+  return [
+    ...levels.slice(0, 1).map(first => ({ ...first, name: '', bindings })),
+    ...policies.filter(policy => !levels.includes(policy)),
+  ]
 }
 
 function isOnPath({ policy, enforcement }: PolicyListing, request: RequestFilter): boolean {
@@ -87,7 +98,7 @@ function compareListings(a: PolicyListing, b: PolicyListing): number {
 }
 
 function toCard(context: ContextId, listing: PolicyListing, { namespace }: RequestFilter): Card {
-  const { key, name, policy, constraint, enforcement } = listing
+  const { key, shortName, policy, constraint, enforcement } = listing
   // A parameter that is missing in another namespace does not affect this request.
   const isElsewhere =
     namespace !== '' &&
@@ -97,13 +108,13 @@ function toCard(context: ContextId, listing: PolicyListing, { namespace }: Reque
   const status = problem?.label ?? describeEnforcement(enforcement)
   return {
     id: key,
-    title: name,
+    title: shortName,
     scope: describeResources(policy.resourceRules),
     tone: problem?.tone,
     status,
     shortStatus:
       problem?.label ?? describeEnforcement({ ...enforcement, segments: enforcement.segments.slice(0, 1) }),
-    weight: problem?.tone === 'bad' ? 'important' : 'active',
+    weight: problem?.tone === 'bad' ? 'important' : problem ? 'risk' : 'active',
     enforcement: problem ? undefined : enforcement,
     target: {
       type: 'link',

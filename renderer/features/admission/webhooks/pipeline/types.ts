@@ -14,7 +14,7 @@ export interface Card {
   /** For a card that is drawn on one line. */
   readonly shortStatus: string
   /** An `important` card never folds, and a `quiet` one folds first. */
-  readonly weight: 'important' | 'active' | 'quiet'
+  readonly weight: 'important' | 'risk' | 'active' | 'quiet'
   readonly history?: readonly CallsPerMinute[] | undefined
   /** Drawn instead of the status. */
   readonly enforcement?: Enforcement | undefined

@@ -125,7 +125,7 @@ function describeStatus(
       tone,
       status: join(label, time),
       shortStatus: isSlowest && time ? time : label,
-      weight: isSlowest || tone === 'warning' ? 'important' : 'active',
+      weight: isSlowest ? 'important' : 'risk',
     }
   if (state === 'idle') {
     const text = hasMetrics && health !== undefined && callCount === 0 ? 'No calls' : label
@@ -133,7 +133,7 @@ function describeStatus(
       tone,
       status: join(text, time, calls),
       shortStatus: time ?? text,
-      weight: isSlowest ? 'important' : 'quiet',
+      weight: isSlowest ? 'important' : callCount > 0 ? 'active' : 'quiet',
     }
   }
   const verifiedCount = members.filter(item => item.state === 'working').length
