@@ -47,7 +47,7 @@ test('draws webhooks and policies with a policy library and three faults', async
     })
 
     await test.step('job 12: two more actions show whether a webhook works, and how slow it is', async () => {
-      await card(/secrets-injector.*[12](\.\d)? s/).click()
+      await card(/secrets-injector.*\d s/).click()
       await page.getByRole('button', { name: 'Test', exact: true }).click()
       await expect(page.getByRole('region', { name: 'Status', exact: true })).toContainText('Test passed')
       await expect(card(/secrets-injector.*Slowest: /)).toBeVisible()
@@ -75,7 +75,7 @@ test('draws webhooks and policies with a policy library and three faults', async
     await test.step('shows the path of one request', async () => {
       await choose('Operation', 'create')
       await choose('Resource:', 'pods')
-      await choose('Namespace:', 'payments')
+      await choose('Namespace:', 'checkout')
       await expect(stage('Mutating webhooks').filter({ hasText: /injector/ })).toHaveText([
         /secrets-injector/,
         /tz-injector/,

@@ -156,10 +156,7 @@ const webhooks: readonly KubeObject[] = [
   configuration(
     'Mutating',
     'secrets-injector',
-    webhook('secrets.platform.example.com', served('/slow'), podCreation, {
-      ...inNamespace('payments'),
-      timeoutSeconds: 4,
-    }),
+    webhook('secrets.platform.example.com', served('/slow'), podCreation, inNamespace('checkout')),
   ),
   configuration(
     'Mutating',
@@ -194,7 +191,7 @@ const webhooks: readonly KubeObject[] = [
 ]
 
 /** Above a quarter of the webhook's timeout, which counts as slow. */
-const slowCallMs = 1200
+const slowCallMs = 2600
 
 /**
  * The faults: `route-guard` blocks Ingresses, `spend-guard` is bypassed, and `service-type` lacks a parameter.
@@ -230,6 +227,6 @@ export async function callSceneWebhooks({ api }: Platform): Promise<void> {
   })
   const pod = (namespace: string): KubeObject =>
     object('v1', 'Pod', `${namespace}/probe`, { spec: { containers: [{ name: 'app', image: 'app:1' }] } })
-  const requests = [pod('payments'), pod('catalog'), pod('mesh'), deployment('catalog/probe')]
+  const requests = [pod('checkout'), pod('catalog'), pod('mesh'), deployment('catalog/probe')]
   await Promise.all(requests.map(item => rejectionOf(api.dryRun(item))))
 }
