@@ -83,7 +83,9 @@ function AccessTabs({ context, params }: AccessViewProps): ReactNode {
         onSelect={tab => onChange({ tab: tab === 'whoCan' ? '' : tab })}
         end={
           <>
-            {caveats.length > 0 && <span className="hint-text">Results are incomplete</span>}
+            {(caveats.length > 0 || isFromRulesReview) && (
+              <span className="hint-text">Results are incomplete</span>
+            )}
             <ScopeCaveatChip />
           </>
         }

@@ -1,9 +1,11 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { type Mark, Matrix, type MatrixCell } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
-import { Banner, Button, Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
+import { Button, Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
+import { toGap, useCaveats } from '#renderer/components/view/CaveatScope.tsx'
 import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import type { PermissionsResult } from '#shared/ipc/index.ts'
 import type { TextTable } from '#shared/printing/csv.ts'
@@ -53,17 +55,8 @@ export function Permissions(props: QueryTabProps<PermissionsResult>): ReactNode 
     neither: 'Neither',
     unknown: 'Unknown',
   }
-  return (
-    <>
-      {!other.isComplete && (
-        <Banner tone="unknown">The permissions to compare with could not be read completely.</Banner>
-      )}
-      {other.note !== '' && (
-        <Banner tone="unknown">{params.cluster === '' ? other.note : `${clusterName}: ${other.note}`}</Banner>
-      )}
-      <PermissionMatrix {...props} other={other} labels={labels} />
-    </>
-  )
+  const otherNote = other.note !== '' && params.cluster !== '' ? `${clusterName}: ${other.note}` : other.note
+  return <PermissionMatrix {...props} other={{ ...other, note: otherNote }} labels={labels} />
 }
 
 interface PermissionMatrixProps extends TabProps<PermissionsResult> {
@@ -107,11 +100,25 @@ function toTable({ result, other, labels, gaps }: PermissionMatrixProps, { rows,
   return { rows: [['Resource', 'Scope', ...verbs], ...body], gaps: [...gaps, ...notes] }
 }
 
+/** Folds the limits of the results into the view's chip. Returns what belongs to the answer, such as an unbound subject. */
+function useNotices(result: PermissionsResult, other: PermissionsResult | null): readonly string[] {
+  const noted = [result, ...(other ? [other] : [])].filter(({ note }) => note !== '')
+  const limited = noted.filter(({ isComplete, isFromRulesReview }) => !isComplete || isFromRulesReview)
+  useCaveats([
+    ...limited.map(({ note }) => toGap(note)),
+    ...(other?.isComplete === false
+      ? [toGap('The permissions to compare with could not be read completely.')]
+      : []),
+  ])
+  return [...new Set(noted.filter(item => !limited.includes(item)).map(({ note }) => note))]
+}
+
 function PermissionMatrix(props: PermissionMatrixProps): ReactNode {
   const { context, result, other, labels, onChange } = props
   const [filter, setFilter] = useState('')
   const [onlyDifferences, setOnlyDifferences] = useState(true)
   const [selectedCell, setSelectedCell] = useState<MatrixCell>({ row: 0, column: 0 })
+  const notices = useNotices(result, other)
   const resources = useDiscovery(context)?.resources
   const { rows: allRows, verbs } = useMemo(
     () => buildPermissionGrid(other ? [result, other] : [result], resources ?? []),
@@ -152,7 +159,11 @@ function PermissionMatrix(props: PermissionMatrixProps): ReactNode {
   const emptyTitle = other !== null && onlyDifferences ? 'No differences found' : 'No permissions found'
   return (
     <>
-      {result.note !== '' && <Banner tone="unknown">{result.note}</Banner>}
+      {notices.map(notice => (
+        <p key={notice} className={viewStyles.notice}>
+          {notice}
+        </p>
+      ))}
       <div className={styles.summary}>
         <TextFilter label="Filter resources" value={filter} onChange={setFilter} />
         {other !== null && (

@@ -45,6 +45,7 @@ export function SummaryTab() {
           <CausedProblems excludeId={cause?.id} />
           <ContainerFailureList failures={omitDuplicateMessages(getContainerFailures(object), cause)} />
           {usageScope?.type === 'workload' && <WorkloadPods labelSelector={usageScope.labelSelector} />}
+          {isFailing && <ConditionList conditions={conditions} />}
           {leadTable && <TableSection table={leadTable} />}
           {fields.length > 0 && (
             <Section title={object.kind}>
@@ -53,7 +54,6 @@ export function SummaryTab() {
               </div>
             </Section>
           )}
-          {isFailing && <ConditionList conditions={conditions} />}
           <ObjectAdmission context={context} objectRef={ref} />
           <KindSections />
           {usageScope !== null && <UsageSection target={usageScope} />}
