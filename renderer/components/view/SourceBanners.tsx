@@ -7,7 +7,6 @@ import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourceLoadState } from '#shared/kube/index.ts'
 import { explainForbidden, listMissingPermissions, parseForbidden } from '#shared/rbac/forbidden.ts'
 import type { ContextProps } from './props.ts'
-import { getSourceCaveats } from './sourceCaveats.ts'
 
 interface SourceBannersProps extends ContextProps {
   readonly sources: readonly SourceLoadState[]
@@ -35,20 +34,6 @@ export function ConnectionBanners({ context, sources, error }: SourceBannersProp
           )}
         </Banner>
       )}
-    </>
-  )
-}
-
-/** `ConnectionBanners`, and a banner for each caveat of the sources. */
-export function SourceBanners(props: SourceBannersProps): ReactNode {
-  return (
-    <>
-      <ConnectionBanners {...props} />
-      {getSourceCaveats(props.sources).map(({ text }) => (
-        <Banner key={text} tone="unknown">
-          {text}
-        </Banner>
-      ))}
     </>
   )
 }
