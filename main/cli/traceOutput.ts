@@ -58,6 +58,7 @@ function requestToJson(result: TracedRequest): object {
     object: trace.objects.at(-1) ?? null,
     assumptions: trace.assumptions,
     gaps: trace.gaps.map(({ message }) => message),
+    ...(trace.podDryRun && { podDryRun: trace.podDryRun }),
     ...(result.isDryRunSkipped ? { isDryRunSkipped: true } : {}),
     ...(pod === null ? {} : { pods: requestToJson(pod) }),
     ...(check && {

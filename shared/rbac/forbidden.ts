@@ -39,8 +39,16 @@ export function listMissingPermissions(messages: readonly string[]): readonly st
   return formatPermissions(messages.flatMap(message => parseForbidden(message) ?? []))
 }
 
-/** Replaces an authorization error with the permission to ask for. Other messages stay as they are. */
-export function explainForbidden(message: string): string {
-  const [permission] = listMissingPermissions([message])
-  return permission === undefined ? message : `Ask your platform team for permission to ${permission}.`
+/** The whole error, up to its scope. An authorizer can append its reason. */
+const wholeErrorPattern =
+  /(?:[\w.-]{1,317} )?(?:"[^"]{1,253}" )?(?:is )?forbidden: User "[^"]*" cannot [a-z]+ (?:resource|path) "[^"]+"(?: in API group "[^"]*")?(?: in the namespace "[^"]+"| at the cluster scope)?\.?/
+
+/** Replaces an authorization error with the permission to ask for. The rest of the text stays as it is. */
+export function explainForbidden(text: string): string {
+  const [permission] = listMissingPermissions([text])
+  if (permission === undefined) return text
+  const advice = `Ask your platform team for permission to ${permission}.`
+  const { 0: error, index = 0 } = wholeErrorPattern.exec(text) ?? {}
+  if (error === undefined) return advice
+  return `${text.slice(0, index)}${advice}${text.slice(index + error.length).replace(/^:/, '')}`
 }

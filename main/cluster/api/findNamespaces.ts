@@ -1,6 +1,6 @@
 /** Finds the namespaces of a user who cannot list namespaces. */
 
-import { ignoreErrors } from '#shared/errors/index.ts'
+import { ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import { dnsLabelErrors, type Resource } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import type { RoleRule } from '#shared/rbac/roleRule.ts'
@@ -19,7 +19,9 @@ export async function findAccessibleNamespaces(
   const known = api.session.knownNamespaces()
   const valid = others.filter(name => dnsLabelErrors(name).length === 0)
   const candidates = [...new Set([...known, ...valid.slice(0, maxCandidates)])]
-  const allowed = await api.allowedNamespaces('list', pods, candidates).catch(ignoreErrors())
+  const allowed = await api
+    .allowedNamespaces('list', pods, candidates)
+    .catch(error => (isAppError(error) ? null : Promise.reject(error)))
   return (allowed ?? known).toSorted()
 }
 

@@ -1,4 +1,5 @@
 import type { AccessReview, AllowedScope, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import type { Grant } from '#shared/rbac/model.ts'
 import { apiVerbs } from '#shared/rbac/scope.ts'
 import {
@@ -141,7 +142,9 @@ export function whoCan(input: AccessQueryInput): WhoCanResult {
         .filter(verb => !apiVerbs.includes(verb) && !specialVerbs.test(verb))
         .map(verb => `"${verb}" is not a standard verb. It is used as typed.`),
       ...(failedSubject
-        ? [`Could not confirm the subjects with access reviews: ${failedSubject.review.reason}`]
+        ? [
+            `Could not confirm the subjects with access reviews: ${explainForbidden(failedSubject.review.reason)}`,
+          ]
         : []),
     ],
     notes: [...getScopeNotes(input), ...getSecretReaderNotes(input, subjects)],

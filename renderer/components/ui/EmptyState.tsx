@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import styles from './EmptyState.module.css'
 import { StatusIcon } from './StatusIcon.tsx'
 import type { Tone } from './tone.ts'
@@ -13,7 +14,10 @@ export interface EmptyStateProps {
   readonly tone?: Tone | undefined
 }
 
-/** A placeholder for empty, loading, forbidden or failed content. It is a polite live region. */
+/**
+ * A placeholder for empty, loading, forbidden or failed content. It is a polite live region, and shows a
+ * Forbidden error as the permission to ask for.
+ */
 export function EmptyState({ title, detail, causes, actions, tone }: EmptyStateProps) {
   return (
     <div className={styles.container}>
@@ -22,11 +26,15 @@ export function EmptyState({ title, detail, causes, actions, tone }: EmptyStateP
           {tone !== undefined && <StatusIcon tone={tone} />}
           {title}
         </h2>
-        {detail !== undefined && <div className={styles.detail}>{detail}</div>}
+        {detail !== undefined && (
+          <div className={styles.detail}>
+            {typeof detail === 'string' ? explainForbidden(detail) : detail}
+          </div>
+        )}
         {causes !== undefined && causes.length > 0 && (
           <ul className={styles.causes}>
             {causes.map(cause => (
-              <li key={cause}>{cause}</li>
+              <li key={cause}>{explainForbidden(cause)}</li>
             ))}
           </ul>
         )}

@@ -5,7 +5,7 @@ import { urlFor } from '#renderer/routing/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourceLoadState } from '#shared/kube/index.ts'
-import { explainForbidden, listMissingPermissions, parseForbidden } from '#shared/rbac/forbidden.ts'
+import { listMissingPermissions, parseForbidden } from '#shared/rbac/forbidden.ts'
 import type { ContextProps } from './props.ts'
 
 interface SourceBannersProps extends ContextProps {
@@ -81,7 +81,7 @@ export function SourceEmptyState({ sources, plural, emptyDetail, actions }: Sour
     const detail = unreadable.every(source => isNotInSnapshot(source.error))
       ? `The snapshot includes no ${plural}. The cluster may still have some.`
       : `The cluster may still have active ${plural}.`
-    const causes = [...new Set(messages.map(explainForbidden))]
+    const causes = [...new Set(messages)]
     return <EmptyState tone="unknown" title={`Could not load ${plural}`} detail={detail} causes={causes} />
   }
   if (required.every(source => source.state === 'notServed')) {

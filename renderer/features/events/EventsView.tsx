@@ -18,7 +18,6 @@ import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { EventFilter, EventGroup, EventGroups } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { EventDetail } from './EventDetail.tsx'
 import { EventFilters, type EventFiltersProps, noFilter } from './EventFilters.tsx'
 
@@ -125,7 +124,7 @@ function getEmptyState({ source, total }: EventGroups) {
       return {
         tone: 'unknown' as const,
         title: isNotInSnapshot(source.error) ? 'The snapshot contains no events' : 'Could not list events',
-        detail: source.error ? explainForbidden(source.error.message) : undefined,
+        detail: source.error?.message,
       }
     case 'notServed':
       return { tone: 'unknown' as const, title: 'This cluster does not serve events' }

@@ -47,14 +47,14 @@ export const CurrentProblemRow = memo(function CurrentProblemRow({
       problem={problem}
       status={{ tone: healthTone(state) ?? 'unknown', label: stateLabels[state] }}
       actions={
-        <>
+        <span className="row">
           {denialCodes.includes(problem.code) && <ReportButton context={context} problem={problem} />}
           {finding !== '' && <CardLink to={urlFor.findings(context, finding)}>Finding</CardLink>}
           <CardLink to={formatAddress({ view: 'timeline', context, since: '', problem: id })}>
             Changes
           </CardLink>
           {firstAffectedRef && <CardLink to={urlFor.object(context, firstAffectedRef, 'tree')}>Map</CardLink>}
-        </>
+        </span>
       }
     />
   )

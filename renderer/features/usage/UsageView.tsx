@@ -12,7 +12,6 @@ import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry, useSelectedNamespaces } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ClusterUsage, OverviewSource } from '#shared/ipc/index.ts'
-import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import {
   allMetricColumns,
   namespaceColumns,
@@ -170,7 +169,7 @@ function getEmptyState(tab: Tab, totalRows: number, { sources, omitted }: Cluste
   if (source?.state === 'unreadable')
     return {
       title: 'Could not load this list',
-      detail: explainForbidden(source.error?.message ?? ''),
+      detail: source.error?.message,
       tone: 'unknown' as const,
     }
   if (omitted[tab] > 0)

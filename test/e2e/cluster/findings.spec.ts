@@ -3,7 +3,7 @@ import { rootCertificates } from 'node:tls'
 import type { Page } from '@playwright/test'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { sectionTabs } from '../navigation.ts'
+import { goTo, sectionTabs } from '../navigation.ts'
 import { showWebhookTable } from '../pipeline.ts'
 
 let cluster: Cluster
@@ -61,7 +61,7 @@ async function openFindings(page: Page): Promise<void> {
     .getByRole('row', { name: /127\.0\.0\.1/ })
     .dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
-  await page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name: 'Findings' }).click()
+  await goTo(page, 'findings')
 }
 
 const openView = (page: Page, name: string): Promise<void> =>

@@ -57,4 +57,7 @@ test('shows the policy name to a user who cannot list policies', async ({ page, 
   await openOverview('team')
   await pasteError(page, error)
   await expect(paletteStatus(page)).toContainText(`Could not look up ValidatingAdmissionPolicy ${policyName}`)
+  await expect(page.getByRole('option').first()).toContainText(
+    `Denied by ValidatingAdmissionPolicy ${policyName}`,
+  )
 })

@@ -120,7 +120,10 @@ test('shows results and unchecked kinds to a user limited to one namespace', asy
 }) => {
   await openOverview('team')
   await expect(problemsRegion(page)).toContainText('No problems in the objects that could be checked')
-  await expect(problemsRegion(page)).toContainText('Your access is limited to shop.')
+  const question = page.getByRole('region', { name: 'Which namespaces do you work in?' })
+  await expect(question.getByRole('checkbox', { name: 'shop' })).toBeChecked()
+  await question.getByRole('button', { name: 'Show namespaces' }).click()
+  await expect(page.getByRole('region', { name: 'Shown namespaces' })).toContainText('Showing shop')
   await typeInPalette(page, 'storefront')
   await expect(page.getByRole('option').first()).toContainText('storefrontDeployment · shop')
   await page.getByRole('combobox').fill(realisticFixture.database.name)
@@ -160,6 +163,10 @@ test('each open context shows its own problem count, and search covers both', as
   ] as const) {
     await typeInPalette(page, name, 'Enter')
     await expect(contextButton(page, name)).toHaveAttribute('aria-current', 'true')
+    // Overview starts in the context's namespace.
+    await expect(rows).toHaveText([/mailer/])
+    if (name === 'admin')
+      await page.getByRole('button', { name: 'Show 1 problem in other namespaces' }).click()
     await expect(rows).toHaveCount(count)
   }
   await expect(contextButton(page, 'admin')).toHaveAttribute('aria-description', '2 problems')

@@ -1,3 +1,4 @@
+import { openCaveats } from '../caveats.ts'
 import { goTo } from '../navigation.ts'
 import { expect, expectAccessible, realisticFixture, test } from '../realistic.ts'
 import { linkCheckerManifest } from '../traceExamples.ts'
@@ -34,7 +35,8 @@ test('reports missing permissions for a user limited to one namespace', async ({
   const view = page.locator('[data-view-active]')
   const verdict = view.getByRole('status', { name: 'Verdict' })
   await goTo(page, tracePath(manifest(realisticFixture.teamNamespace)))
-  await expect(verdict).toContainText(/Could not load: .*admissionpolic/)
+  await expect(await openCaveats(verdict)).toContainText(/No permission to list .*admissionpolic/)
+  await page.keyboard.press('Escape')
   await expect(verdict).toHaveAttribute('data-tone', 'unknown')
   await expect(view.getByRole('button', { name: 'Validating policies Not loaded' })).toBeVisible()
 })

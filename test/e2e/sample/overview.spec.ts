@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
+import { openCaveats } from '../caveats.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openPods, runCommand, sidebar } from '../navigation.ts'
 
@@ -94,7 +95,8 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
     ).toBeVisible()
     await expect(problems).not.toContainText('checking')
     // The sample cluster has no API server metrics.
-    await expect(problems.getByText(/^Not fully checked/)).toHaveText('Not fully checked: Webhook calls')
+    await expect(await openCaveats(problems)).toContainText(/Not checked.*: Webhook calls/)
+    await page.keyboard.press('Escape')
     await expect(rows.first()).toContainText(/Pod changes are blocked in all namespaces.*Cannot pull image/)
     await expect(page.getByRole('region', { name: 'CPU of all nodes' })).toBeVisible()
 

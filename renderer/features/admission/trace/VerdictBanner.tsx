@@ -69,6 +69,11 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
         <p className="note-text">{`Assumes that webhooks ${assumption} the request.`}</p>
       )}
       {result !== null && <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict)}</p>}
+      {result === null && isAdmissionHidden && (
+        <p className="note-text">
+          You cannot read all policies and webhooks. Run a dry run to see the API server’s response.
+        </p>
+      )}
       {podDryRun && <p className="note-text">{describePodDryRun(podDryRun)}</p>}
       {result?.webhookCalls?.check === 'same' && (
         <p className="note-text">{formatWebhookCalls(result.webhookCalls)}</p>

@@ -2,6 +2,7 @@ import type { Tone } from '#renderer/components/ui/index.ts'
 import { formatOriginTitle, getStepCause } from '#shared/admission/trace/children.ts'
 import { templateStepKind } from '#shared/admission/trace/possibleDenial.ts'
 import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 
 /** The group in which a step is listed. */
 export type StepState =
@@ -109,6 +110,7 @@ export function formatHttpStatus({ code, reason }: Pick<TraceStatus, 'code' | 'r
 }
 
 /** Returns the reason on one line. Gatekeeper constraints report one line per violation. */
-export function oneLineReason({ reason, origin }: TraceStep): string {
+export function oneLineReason({ reason, origin, outcome }: TraceStep): string {
+  if (outcome === 'unknown' && origin === undefined) return explainForbidden(reason)
   return origin === undefined ? reason : reason.replaceAll('\n', ' ')
 }

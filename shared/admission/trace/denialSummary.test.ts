@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import { type DenialSummary, formatDenialReport, summarizeDenial } from './denialSummary.ts'
+import { findDenials } from './denials.ts'
+
+function summarize(text: string): DenialSummary {
+  const [denial] = findDenials(text)
+  if (denial === undefined) throw new Error('The text has no denial.')
+  return summarizeDenial(denial, text)
+}
+
+const prefix =
+  'Error from server (Forbidden): error when creating "/home/ada/web.yaml": pods "web" is forbidden: '
+
+it.each([
+  [
+    "ValidatingAdmissionPolicy 'tags' with binding 'all' denied request: Pin the tag.",
+    'ValidatingAdmissionPolicy tags, binding all',
+    'Pin the tag.',
+  ],
+  ['admission webhook "a.example.com" denied the request: No owner.', 'Webhook a.example.com', 'No owner.'],
+  ['exceeded quota: compute, requested: cpu=2', 'ResourceQuota compute', 'requested: cpu=2'],
+  [
+    'violates PodSecurity "baseline:latest": hostPort',
+    'Pod Security',
+    'violates PodSecurity "baseline:latest": hostPort',
+  ],
+  [
+    'maximum cpu usage per Container is 1',
+    'LimitRanger admission plugin',
+    'maximum cpu usage per Container is 1',
+  ],
+])('summarizes %s', (error, rule, message) => {
+  for (const suffix of ['', '\nada@laptop:~/shop$ ls', '\nError from server: something else'])
+    expect(summarize(`${prefix}${error}${suffix}`)).toEqual({ request: 'pods web', rule, message })
+})
+
+it.each([
+  '/Users/ada/shop/web.yaml',
+  'C:\\Users\\ada\\web.yaml',
+  'Bearer ada123',
+  'eyJada.eyJada.ada',
+  '--token=ada123',
+])('leaves %s out of a report', text => {
+  const report = formatDenialReport(
+    { request: '', rule: 'Webhook a', message: `Bad: ${text} here` },
+    'prod',
+    'link',
+  )
+  expect(report).toMatch(/Message: Bad: .*\(hidden\) here/)
+  expect(report).not.toContain('ada')
+})

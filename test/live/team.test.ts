@@ -1,0 +1,106 @@
+/** The CLI and the engine for a developer with `edit` in two namespaces. */
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { installTeam } from '../support/team.ts'
+import { warmCli } from '../support/warmCli.ts'
+import { startGatehouse } from './runningApp.ts'
+
+const runCli = warmCli()
+let cluster: Cluster
+
+beforeAll(async () => {
+  cluster = await startCluster()
+  await installTeam(cluster)
+})
+afterAll(() => cluster?.stop())
+
+function gatehouse(command: string, input = ''): ReturnType<typeof runCli> {
+  const args = [...command.split(' '), '--kubeconfig', cluster.userKubeconfig('team')]
+  return runCli(args, { home: cluster.dir, input })
+}
+
+async function kubectl(command: string): Promise<string> {
+  const { code, stdout, stderr } = await cluster.kubectl(command.split(' '))
+  expect(code, stderr).toBe(0)
+  return stdout
+}
+
+/** The manifest of a Deployment without server-set fields, after replacing some of its text. */
+async function editDeployment(namespace: string, name: string, from = '', to = ''): Promise<string> {
+  const { apiVersion, kind, spec } = JSON.parse(
+    await kubectl(`get deployment ${name} -n ${namespace} -o json`),
+  )
+  const metadata = { name, namespace, labels: { edited: 'yes' } }
+  return JSON.stringify({ apiVersion, kind, metadata, spec }).replace(from, to)
+}
+
+it('remembers the namespaces of problems, and folds the missing permissions into one line', async () => {
+  expect(await gatehouse('problems')).toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining('No namespace was checked'),
+  })
+  const { code, stdout, stderr } = await gatehouse('problems -n payments')
+  expect([code, stdout]).toEqual([1, expect.stringContaining('Deployment payments/invoices')])
+  expect(stderr).toMatch(
+    /^incomplete: Some reads are forbidden\. Ask .* nodes.* validatingadmissionpolicies.*\n$/,
+  )
+  expect(stderr).not.toMatch(/pods|secrets|deployments/)
+  expect(await gatehouse('problems')).toMatchObject({
+    stdout: expect.stringContaining('Deployment payments/invoices'),
+    stderr: expect.stringContaining('Checked Pods in payments.'),
+  })
+})
+
+it('completes the plan of a change only if unreadable objects cannot affect it', async () => {
+  const plan = async (manifest: string): Promise<unknown> =>
+    (await gatehouse('plan --force-conflicts -f -', manifest)).code
+  expect(await plan(await editDeployment('shop', 'storefront'))).toBe(0)
+  expect(await plan('{apiVersion: v1, kind: Secret, metadata: {name: new, namespace: shop}}')).toBe(0)
+  // An unreadable policy denies these Pods, and could read this ConfigMap.
+  expect(await plan(await editDeployment('shop', 'storefront', ':1.0', ':latest'))).toBe(3)
+  expect(await plan('{apiVersion: v1, kind: ConfigMap, metadata: {name: new, namespace: shop}}')).toBe(3)
+})
+
+it('sends the Pod of a dry run as the user, stores nothing, and explains its denial', async () => {
+  const listPods = (): Promise<string> => kubectl('get pods -n shop -o name')
+  const before = await listPods()
+  const tracePod = async (tag: string) => {
+    const manifest = await editDeployment('shop', 'storefront', ':1.0', tag)
+    return JSON.parse((await gatehouse('trace --operation update --dry-run -o json -f -', manifest)).stdout)
+      .pods
+  }
+  const allowed = await tracePod(':1.1')
+  expect(allowed.podDryRun).toMatchObject({ sender: 'team', status: null })
+  expect(allowed.verdict).toMatch(/^(unknown|incomplete)$/)
+  const denied = await tracePod(':latest')
+  expect(denied).toMatchObject({ verdict: 'denied', podDryRun: { sender: 'team', status: { code: 422 } } })
+  expect(await listPods()).toBe(before)
+  const { stdout, stderr } = await gatehouse('why', denied.status.message)
+  expect(stdout).toMatch(
+    /^ValidatingAdmissionPolicy pinned-images, binding .*\n {2}Images must not use the latest tag\.\n/,
+  )
+  expect(stderr).toContain('permission to list validatingadmissionpolicies')
+})
+
+it('reads the labels of a Namespace with get', async () => {
+  const { stdout } = await gatehouse(
+    'trace --operation update -o json -f -',
+    await editDeployment('payments', 'invoices'),
+  )
+  expect(JSON.parse(stdout).pods.steps).toContainEqual(
+    expect.objectContaining({ kind: 'PodSecurity', outcome: 'denied' }),
+  )
+})
+
+it('suggests only namespaces in which the user can list Pods', async () => {
+  await kubectl('create namespace team')
+  await kubectl('create rolebinding own -n team --clusterrole=view --user=team')
+  await kubectl('create clusterrole named --verb=get --resource=namespaces --resource-name=shop,other-team')
+  await kubectl('create clusterrolebinding named --clusterrole=named --user=team')
+  const app = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
+  onTestFinished(() => app.stop())
+  const { id: context } = await app.openContext()
+  const stream = app.client.open('resources.namespaces', { context, candidates: ['payments', 'kube-system'] })
+  expect((await stream.until(({ error }) => error !== undefined)).names).toEqual(['payments', 'shop', 'team'])
+  stream.close()
+})
