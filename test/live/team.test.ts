@@ -95,7 +95,9 @@ it('reads the labels of a Namespace with get', async () => {
 it('suggests only namespaces in which the user can list Pods', async () => {
   await kubectl('create namespace team')
   await kubectl('create rolebinding own -n team --clusterrole=view --user=team')
-  await kubectl('create clusterrole named --verb=get --resource=namespaces --resource-name=shop,other-team')
+  await kubectl(
+    'create clusterrole named --verb=get --resource=namespaces --resource-name=shop --resource-name=other-team',
+  )
   await kubectl('create clusterrolebinding named --clusterrole=named --user=team')
   const app = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
   onTestFinished(() => app.stop())

@@ -165,7 +165,7 @@ describe('a workload whose Pods will be denied', () => {
     })
   })
 
-  it('is sent as a user who cannot impersonate the controller', async () => {
+  it('is not reported as allowed to a user who cannot read the policies', async () => {
     const object = workload('Deployment', { name: 'web', namespace: 'broken' })
     await kubectl('create rolebinding team -n broken --clusterrole=edit --user=team'.split(' '))
     const listAsTeam = 'get deployments -n broken --as=team'.split(' ')
@@ -177,7 +177,8 @@ describe('a workload whose Pods will be denied', () => {
     )
     const { verdict, pods } = JSON.parse(stdout)
     expect(verdict).toBe('allowed')
-    expect(pods).toMatchObject({ verdict: 'denied', podDryRun: { sender: 'team', status: { code: 500 } } })
+    expect(['unknown', 'incomplete']).toContain(pods.verdict)
+    expect(pods.podDryRun).toMatchObject({ sender: 'team', status: null })
   })
 })
 

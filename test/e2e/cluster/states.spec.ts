@@ -291,6 +291,7 @@ test('the Overview collapses forbidden kinds for a user with one namespace', asy
   await open({ kubeconfig: cluster.userKubeconfig('team') })
   await testClusterRow(page).dblclick()
   const problems = page.getByRole('region', { name: 'Problems' })
+  await expect(page.getByRole('checkbox', { name: 'default' })).toBeChecked()
   await page.getByRole('button', { name: 'Show namespaces' }).click()
   await expect(page.getByRole('region', { name: 'Shown namespaces' })).toContainText('Showing default')
   await expect(page.getByRole('main')).not.toContainText(/Forbidden|No permission/)

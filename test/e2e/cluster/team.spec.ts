@@ -190,8 +190,6 @@ test('no view answers with a raw Forbidden error', async ({ page, openOverview }
       expect(text).not.toMatch(/^$|(Load|Check|Comput|Evaluat)ing\b.{0,60}…/i)
       expect(text).toBe(previous)
     }, name).toPass({ intervals: [250], timeout: 60_000 })
-    if (process.env.SHOTS)
-      await page.screenshot({ path: `${process.env.SHOTS}/${name.replace(/\W+/g, '-')}.png` }) // TMP
     rawErrors.push(
       ...(text.match(/.*(is forbidden: User|cannot \w+ (resource|path) ).*/g) ?? []).map(
         line => `${name}: ${line}`,
