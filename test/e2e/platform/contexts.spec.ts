@@ -37,7 +37,7 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
   const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-color]')
 
   await test.step('shows distinct names, and keeps initials and colors stable as more contexts open', async () => {
-    await page.getByRole('grid').getByText(displayNames[0], { exact: true }).click()
+    await page.getByRole('grid').locator('.context-dot').first().click()
     await expect(page.getByRole('textbox', { name: 'Alias' })).toBeVisible()
     for (const displayName of displayNames)
       await expectUnclipped(page.getByRole('grid').getByText(displayName, { exact: true }))
