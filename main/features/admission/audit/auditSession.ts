@@ -4,7 +4,7 @@ import type { Opa } from '#main/platform/opa/opa.ts'
 import { maskSecretsIn } from '#main/platform/secrets/index.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
 import { type Clock, Observable, pause } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, ignoreErrors, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '#shared/ipc/index.ts'
 import { getMinorOrNewest, itemsOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { skippedSecretsNote } from '#shared/policy/audit/background.ts'
@@ -12,16 +12,16 @@ import { admissionKindQuery } from '#shared/policy/audit/clusterState.ts'
 import { judgeComparison } from '#shared/policy/audit/comparisonVerdict.ts'
 import { isPodSecurityLevel } from '#shared/policy/audit/podSecurity.ts'
 import { getSides } from '#shared/policy/audit/policyComparison.ts'
-import { compactFinding } from '#shared/policy/audit/reported.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
 import type { AuditCaveats, AuditFinding, EngineAudit, UnevaluatedRule } from '#shared/policy/audit/types.ts'
 import type { OwnerIndex } from '../owners.ts'
 import { bindingKinds, policyKinds } from '../policies.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { dependencyKey, newStateKey } from '../trace/keys.ts'
-import type { AuditJob, Job, JobResults } from '../trace/messages.ts'
+import type { AuditJob } from '../trace/messages.ts'
 import { ClusterStateLoader, type LoaderOptions } from '../trace/stateLoader.ts'
 import { assumedAdmin, getVersionAssumption } from '../trace/user.ts'
+import { AuditResults, jobTimeoutMs } from './auditResults.ts'
 import { Batcher } from './batcher.ts'
 import { createMissingBindings, toDraft } from './draft.ts'
 import type { AuditProgress, ObjectId, WriteReview } from './messages.ts'
@@ -50,8 +50,6 @@ export interface AuditSessionOptions extends Pick<LoaderOptions, 'api' | 'watche
 /** Objects per list page, and the largest batch sent to the worker. */
 const pageSize = 250
 const defaultBatchTimeoutMs = 15_000
-/** For a worker that does not stop its batch by itself. */
-const jobTimeoutMs = 120_000
 /** How long the current batch may continue after cancellation before it is discarded. */
 const cancelGraceMs = 400
 
@@ -72,8 +70,7 @@ export class AuditSession {
   readonly #readController = new AbortController()
   /** Aborts the current batch. Earlier findings remain in the worker. */
   readonly #jobController = new AbortController()
-  /** Generation of the worker that has the findings. They are lost if the worker restarts. */
-  #resultsGeneration: number | null = null
+  readonly #results: AuditResults
   readonly #batcher = new Batcher({
     maxSize: pageSize,
     signal: this.#readController.signal,
@@ -81,13 +78,11 @@ export class AuditSession {
     onGap: gap => this.#addGap(gap),
   })
   readonly #startElapsedMs: number
-  readonly #startedAt: number
   readonly #loader: ClusterStateLoader
   readonly #gaps: AppErrorBody[] = []
   readonly #engineGaps: string[] = []
-  readonly #findings: AuditFinding[] = []
-  #pendingFetch: Promise<readonly AuditFinding[]> = Promise.resolve([])
-  #isClosed = false
+  /** Set once the loader is closed, since the results must stay masked. */
+  #keptSecrets: readonly KubeObject[] | null = null
   readonly #assumptions: string[] = [
     'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE are evaluated with an UPDATE request that changes nothing.',
   ]
@@ -108,7 +103,13 @@ export class AuditSession {
     this.#request = request
     const { api, watches, clock, isSnapshot } = options
     this.#startElapsedMs = clock.elapsed()
-    this.#startedAt = clock.now()
+    const getSecrets = (): Iterable<KubeObject> => this.#secrets
+    this.#results = new AuditResults({
+      worker: this.#worker,
+      stateKey: this.#stateKey,
+      time: clock.now(),
+      getSecrets,
+    })
     this.#loader = new ClusterStateLoader({
       api,
       watches,
@@ -125,6 +126,10 @@ export class AuditSession {
     return this.#request.draft !== undefined
   }
 
+  get #secrets(): Iterable<KubeObject> {
+    return this.#keptSecrets ?? this.#loader.loadedSecrets()
+  }
+
   view(): AuditView {
     if (this.#unexpectedError !== null) throw this.#unexpectedError
     const { clock } = this.#options
@@ -133,7 +138,7 @@ export class AuditSession {
     const results = ['done', 'cancelled'].includes(this.#state) && this.#progress?.comparison
     const masked = results && {
       ...results,
-      objects: maskSecretsIn(results.objects, this.#loader.loadedSecrets()),
+      objects: maskSecretsIn(results.objects, this.#secrets),
     }
     const comparison =
       masked && judgeComparison(masked, [...this.getCaveats().gaps, ...(engines?.gaps ?? [])])
@@ -148,7 +153,7 @@ export class AuditSession {
       totals,
       ...(engines === undefined ? {} : { engines }),
       ...(comparison && { comparison }),
-      groups: maskSecretsIn(groups, this.#loader.loadedSecrets()),
+      groups: maskSecretsIn(groups, this.#secrets),
       omittedGroupCount: this.#progress?.otherGroups ?? 0,
       gaps: this.#gaps,
       assumptions: this.#assumptions,
@@ -161,7 +166,7 @@ export class AuditSession {
     const { impact = [], deniedUpdates = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
     const plannedObjects = this.#options.review?.changes.flatMap(({ after }) => after ?? []) ?? []
     return {
-      ...maskSecretsIn({ impact, deniedUpdates }, [...this.#loader.loadedSecrets(), ...plannedObjects]),
+      ...maskSecretsIn({ impact, deniedUpdates }, [...this.#secrets, ...plannedObjects]),
       skipsSecrets,
       resources,
     }
@@ -189,52 +194,24 @@ export class AuditSession {
       engineAudit === undefined ? [] : (await this.findings()).filter(({ engine }) => engine !== undefined)
     const engineResults =
       engines ?? (engineAudit && { engines: { ...engineAudit, findings }, countEngines: true })
-    const job = { type: 'exportAudit', format, caveats: { ...this.getCaveats(), ...engineResults } } as const
-    const file = await this.#readResults(job, signal)
-    return { ...file, text: maskSecretsIn(file.text, this.#loader.loadedSecrets()) }
+    if (this.#progress === null) throw noResultsError()
+    return this.#results.exportFile(format, { ...this.getCaveats(), ...engineResults }, signal)
   }
 
-  /**
-   * Fetches the findings so far from the worker, for native, Kyverno and Gatekeeper policies.
-   * @throws AppError
-   */
-  findings(): Promise<readonly AuditFinding[]> {
-    const fetchRest = async (): Promise<readonly AuditFinding[]> => {
-      while (this.#progress !== null) {
-        const page = await this.#readResults({ type: 'auditFindings', start: this.#findings.length })
-        if (page.length === 0) break
-        const time = this.#startedAt
-        this.#findings.push(
-          ...maskSecretsIn(page, this.#loader.loadedSecrets()).map(item => compactFinding({ ...item, time })),
-        )
-      }
-      return this.#findings.slice()
-    }
-    this.#pendingFetch = this.#pendingFetch.then(fetchRest, fetchRest)
-    return this.#pendingFetch
+  /** Fetches the findings so far, for native, Kyverno and Gatekeeper policies. @throws AppError */
+  async findings(): Promise<readonly AuditFinding[]> {
+    return this.#progress === null ? [] : this.#results.findings()
   }
 
   /** The Kyverno and Gatekeeper rules that match one object but have no result for it. @throws AppError */
   async getUnevaluatedRules(object: ObjectId): Promise<readonly UnevaluatedRule[]> {
-    if (!this.#progress?.engines?.notEvaluated.length) return []
-    const rules = await this.#readResults({ type: 'auditNotEvaluated', object })
-    return maskSecretsIn(rules, this.#loader.loadedSecrets())
-  }
-
-  #readResults<J extends Job>(job: J, signal?: AbortSignal): Promise<JobResults[J['type']]> {
-    if (this.#progress === null || this.#isClosed) throw noResultsError()
-    const getUpdates = (generation: number): readonly never[] => {
-      if (generation !== this.#resultsGeneration) throw noResultsError()
-      return []
-    }
-    const options = { timeoutMs: jobTimeoutMs, ...(signal && { signal }) }
-    return this.#worker.run({ job, stateKey: this.#stateKey, getUpdates }, options)
+    return this.#progress?.engines?.notEvaluated.length ? this.#results.getUnevaluatedRules(object) : []
   }
 
   #getEngineAudit(): EngineAudit | undefined {
     const engines = this.#progress?.engines
     if (engines == null) return undefined
-    const notEvaluated = maskSecretsIn(engines.notEvaluated, this.#loader.loadedSecrets())
+    const notEvaluated = maskSecretsIn(engines.notEvaluated, this.#secrets)
     return { ...engines, notEvaluated, gaps: [...new Set([...engines.gaps, ...this.#engineGaps])] }
   }
 
@@ -246,11 +223,10 @@ export class AuditSession {
   }
 
   close(): void {
-    this.#isClosed = true
     this.#readController.abort()
     this.#jobController.abort()
     this.#loader.close()
-    this.#worker.close()
+    this.#results.close()
   }
 
   async #execute(): Promise<void> {
@@ -269,6 +245,14 @@ export class AuditSession {
         this.#finish('failed')
       }
     }
+    if (this.#request.isBackground) await this.#releaseResources()
+  }
+
+  /** A background audit keeps only its findings, not its watches and its worker. */
+  async #releaseResources(): Promise<void> {
+    this.#keptSecrets = [...this.#secrets]
+    this.#loader.close()
+    await this.#results.detach().catch(ignoreErrors())
   }
 
   #finish(state: AuditView['state']): void {
@@ -407,7 +391,7 @@ export class AuditSession {
 
   async #runJob(job: AuditJob): Promise<AuditProgress> {
     const getUpdates = (generation: number) => {
-      if (job.type === 'beginAudit') this.#resultsGeneration = generation
+      if (job.type === 'beginAudit') this.#results.generation = generation
       return this.#loader.takeUpdates(generation)
     }
     const work = { job, stateKey: this.#stateKey, getUpdates }

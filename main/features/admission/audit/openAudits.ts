@@ -27,12 +27,11 @@ export class OpenAudits {
     return [...this.#requests.keys()].find(audit => audit.runId === runId)
   }
 
-  /** Returns the context's most recent audit, ignoring private audits and those of draft policies. */
+  /** Returns the context's most recent audit, ignoring private, background and draft audits. */
   latest(context: ContextId): AuditSession | undefined {
-    const audits = [...this.#requests].filter(
-      ([, request]) => request.context === context && request.draft === undefined && !request.isPrivate,
-    )
-    // A background audit can cover less than the one that the user started.
-    return (audits.findLast(([, request]) => !request.isBackground) ?? audits.at(-1))?.[0]
+    return [...this.#requests].findLast(
+      ([, { context: id, draft, isPrivate, isBackground }]) =>
+        id === context && draft === undefined && !isPrivate && !isBackground,
+    )?.[0]
   }
 }

@@ -23,6 +23,7 @@ import {
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
+import { withNamespaceList } from '#shared/policy/audit/namespaceList.ts'
 import { predictNextChildren } from '#shared/policy/audit/nextChildren.ts'
 import { hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
@@ -302,7 +303,8 @@ export class AuditRun {
     // The audit user is assumed to be an administrator, so no access review is needed.
     const authorize: ClusterState['authorize'] = request =>
       request.subject === user ? { decision: 'allow', reason: '' } : cluster.authorize(request)
-    return { cluster: withAssumedPermissions({ ...cluster, authorize }), getDependencies }
+    const state = this.#config.isBackground ? withNamespaceList(cluster) : cluster
+    return { cluster: withAssumedPermissions({ ...state, authorize }), getDependencies }
   }
 
   /** Returns auditors for the current cluster state and, for a draft or review, for the changed state. */

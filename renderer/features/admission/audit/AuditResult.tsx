@@ -45,6 +45,7 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
           scope={view === null ? scope : { ...scope, run: view.runId }}
           audit={error === null ? view : null}
           isDraft={isDraft}
+          isBackground={run?.request.isBackground === true}
         />
       )}
     </section>

@@ -19,13 +19,14 @@ interface ViolationsProps {
   readonly scope: ViolationScope
   readonly audit: AuditView | null
   readonly isDraft: boolean
+  readonly isBackground: boolean
 }
 
 const initialQuery: ViolationQuery = { start: 0, count: 120 }
 const groupByOptions = ['owner', 'policy', 'namespace', 'nothing'].map(id => ({ id, label: id }))
 
 /** The violations from the audit, PolicyReports and Gatekeeper constraints in one table. */
-export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNode {
+export function Violations({ scope, audit, isDraft, isBackground }: ViolationsProps): ReactNode {
   const [query, setQuery] = useState(initialQuery)
   const isGrouped = query.groupBy !== undefined && query.group === undefined
   const sort = query.sort ?? (isGrouped ? undefined : getDefaultSort(isDraft))
@@ -57,7 +58,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
           {caveats}
           <SaveMenu
             tableId={view.id}
-            runId={audit === null || audit.state === 'invalid' ? undefined : audit.runId}
+            runId={audit === null || isBackground || audit.state === 'invalid' ? undefined : audit.runId}
           />
         </div>
       )}
