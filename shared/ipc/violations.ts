@@ -123,7 +123,7 @@ export const violations = {
   'violations.view': stateStream<ViolationsView>()(scopeSchema.extend({ query: querySchema }), querySchema),
   /** Counts by policy and binding. With `policies`, also by Kyverno rule and by the objects' namespace. */
   'violations.summary': stateStream<ViolationSummary>()(
-    scopeSchema.pick({ context: true, run: true, policies: true, policyKind: true }),
+    scopeSchema.pick({ context: true, run: true, policies: true, policyKind: true, namespaces: true }),
     noParams,
   ),
   /** The filtered results of an open view as CSV. */

@@ -25,10 +25,9 @@ const separatorLevels: readonly (readonly string[])[] = [[','], ['?', ':'], ['||
 export function formatCel<T extends Token>(tokens: readonly T[]): readonly Piece<T>[] {
   const source = tokens.map(({ text }) => text).join('')
   const lines = source.split('\n')
-  const fits = lines.every(line => line.length <= lineWidth + 12)
-  const isIndented = lines.length === 1 || lines.some(line => line.startsWith(' '))
-  if ((fits && isIndented) || tokens.length > maxTokens || tokens.some(({ type }) => type === 'comment'))
-    return tokens
+  const isReadable =
+    lines.length === 1 ? source.length <= lineWidth : lines.some(line => line.startsWith(' '))
+  if (isReadable || tokens.length > maxTokens || tokens.some(({ type }) => type === 'comment')) return tokens
   const items = groupBrackets(tokens)
   return items === null ? tokens : layOut(items, 0)
 }

@@ -32,15 +32,15 @@ test('draws webhooks and policies with a policy library and three faults', async
 
     await test.step('one action shows the failures, with the worst selected and its broken link marked', async () => {
       await openInSidebar(page, 'Webhooks')
-      await expect(card(/route-guard.*Blocking/)).toHaveAttribute('aria-pressed', 'true')
+      await expect(card(/route-guard.*(blocks requests|Blocking)/)).toHaveAttribute('aria-pressed', 'true')
       for (const failure of [
         card(/route-guard/),
-        card(/spend-guard.*Bypassed/),
+        card(/spend-guard.*bypassed/i),
         pipeline(page).getByRole('link', { name: /service-type.*Parameter missing/ }),
       ])
         await expect(failure).toBeInViewport({ ratio: 1 })
       await expect(connection.filter({ has: page.getByRole('img', { name: 'Broken link' }) })).toContainText(
-        'payments/route-guard',
+        'None behind the Service',
       )
       await expect(page.getByRole('note', { name: 'Cause' })).toContainText('app=route-gaurd')
       await expectAccessibleInBothThemes(page)
@@ -68,7 +68,7 @@ test('draws webhooks and policies with a policy library and three faults', async
       await expect(page.getByRole('dialog')).toContainText('Saved as')
       await closeDialogs(page)
       const svg = await readFile(join(folder, 'admission.svg'), 'utf8')
-      expect(svg).toMatch(/>route-guard<.*>Blocking requests</s)
+      expect(svg).toMatch(/>route-guard<.*>(Failing: blocks requests|Blocking)</s)
       expect(svg).not.toMatch(/var\(--|href=/)
     })
 
@@ -114,7 +114,7 @@ test('draws webhooks and policies with a policy library and three faults', async
     await test.step('folds unused policies, and formats CEL after its message', async () => {
       await expect(row(/resource-limits/)).toHaveCount(0)
       await page.getByRole('button', { name: '11 policies apply nowhere' }).click()
-      await expect(row(/^no-dns-config/)).toContainText('Nowhere')
+      await expect(row(/^no-dns-config/)).toContainText('Off')
       await page.getByLabel('Filter policies').fill('privilege-escalation')
       await expect(page.getByRole('region', { name: 'Rules' })).toContainText(
         /must not allow privilege escalation.*object\.kind/,

@@ -1,5 +1,5 @@
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo } from '../navigation.ts'
+import { closeDialogs, goTo } from '../navigation.ts'
 
 test('lists policies with their problems, bindings and violations', async ({ page, open }) => {
   await open()
@@ -39,11 +39,10 @@ test('lists policies with their problems, bindings and violations', async ({ pag
 
   await goTo(page, 'policies')
   await page.getByLabel('Filter policies').fill('replica-limits')
-  await page.getByRole('button', { name: /^Namespace:/ }).click()
+  await page.getByRole('button', { name: /^Namespaces:/ }).click()
   await page.getByRole('option', { name: 'kube-system' }).click()
-  await expect(
-    page.getByText('1 policy is hidden because it does not apply to namespace kube-system.'),
-  ).toBeVisible()
-  await page.getByRole('link', { name: 'See why in Coverage' }).click()
+  await closeDialogs(page)
+  await expect(page.getByText('1 policy does not apply in kube-system')).toBeVisible()
+  await page.getByRole('link', { name: 'See why' }).click()
   await expect(page.getByRole('list', { name: 'Policies in kube-system' })).toBeVisible()
 })

@@ -21,7 +21,7 @@ export function describeEnforcement({ segments, elsewhere }: Enforcement): strin
   if (elsewhere !== null) return elsewhere.place === 'unknown' ? 'Unknown' : 'Background only'
   return (
     segments.map(({ state, namespaces }) => `${actionLabels[state]} in ${namespaces.length}`).join(', ') ||
-    'Nowhere'
+    'Off'
   )
 }
 

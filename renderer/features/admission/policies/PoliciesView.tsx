@@ -4,8 +4,8 @@ import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ConnectionBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
-import { useStream } from '#renderer/platform/live/index.ts'
-import { formatAddress, urlFor } from '#renderer/routing/index.ts'
+import { useSelectedNamespaces, useStream } from '#renderer/platform/live/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import { isLoading } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
@@ -84,8 +84,13 @@ interface PolicyBodyProps extends ContextProps {
 }
 
 function PolicyBody({ context, catalog, urlSelection }: PolicyBodyProps): ReactNode {
-  const listings = useMemo(() => buildPolicyListings(catalog), [catalog])
-  const audit = usePolicyAudit(context, catalog, listings)
+  const selected = useSelectedNamespaces(context)
+  const everywhere = useMemo(() => buildPolicyListings(catalog), [catalog])
+  const listings = useMemo(
+    () => (selected.length === 0 ? everywhere : buildPolicyListings(catalog, selected)),
+    [everywhere, catalog, selected],
+  )
+  const audit = usePolicyAudit(context, catalog, everywhere, selected)
   const allRows = useMemo(() => buildPolicyRows(listings, audit.results), [listings, audit.results])
   const urlRowKey = urlSelection && findRowKey(allRows, urlSelection)
   const [{ filter, selectedKey }, updateSelection] = useUrlSelection(
@@ -94,7 +99,7 @@ function PolicyBody({ context, catalog, urlSelection }: PolicyBodyProps): ReactN
     urlFor.policies(context),
   )
   const [isUnfolded, setIsUnfolded] = useState(false)
-  const matching = useMemo(() => filterRows(allRows, filter, catalog.namespaces), [allRows, filter, catalog])
+  const matching = useMemo(() => filterRows(allRows, filter), [allRows, filter])
   const unused = matching.filter(({ isUnused }) => isUnused)
   // A search or a link must find an unused policy too.
   const showsUnused =
@@ -128,13 +133,6 @@ function PolicyBody({ context, catalog, urlSelection }: PolicyBodyProps): ReactN
         countText={isLoading(catalog.sources) ? 'Loading…' : `${rows.length} of ${allRows.length}`}
         onChange={next => updateSelection({ filter: next })}
       />
-      {filter.namespace !== '' && (
-        <HiddenPoliciesNotice
-          context={context}
-          namespace={filter.namespace}
-          count={filterRows(allRows, { ...filter, namespace: '' }, null).length - matching.length}
-        />
-      )}
       {activeRow === undefined ? (
         <NoMatches
           title="No policies match the filter"
@@ -150,11 +148,11 @@ function PolicyBody({ context, catalog, urlSelection }: PolicyBodyProps): ReactN
             <>
               <PolicyTable
                 {...{ context, rows, reveal }}
-                namespaces={catalog.namespaces}
+                namespaceCount={selected.length || catalog.namespaces?.length}
                 onSelect={key => key !== activeKey && updateSelection({ selectedKey: key })}
               />
               <PolicyFooter
-                {...{ audit, showsUnused }}
+                {...{ context, audit, showsUnused }}
                 unusedCount={unused.length}
                 sources={catalog.sources}
                 onToggle={toggleUnused}
@@ -172,23 +170,5 @@ function PolicyBody({ context, catalog, urlSelection }: PolicyBodyProps): ReactN
         />
       )}
     </>
-  )
-}
-
-interface HiddenPoliciesNoticeProps extends ContextProps {
-  readonly namespace: string
-  readonly count: number
-}
-
-function HiddenPoliciesNotice({ context, namespace, count }: HiddenPoliciesNoticeProps): ReactNode {
-  if (count === 0) return null
-  const text =
-    count === 1
-      ? `1 policy is hidden because it does not apply to namespace ${namespace}.`
-      : `${count} policies are hidden because they do not apply to namespace ${namespace}.`
-  return (
-    <p className={styles.notice}>
-      {text} <a href={formatAddress({ view: 'coverage', context, namespace })}>See why in Coverage</a>
-    </p>
   )
 }

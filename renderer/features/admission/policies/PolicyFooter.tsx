@@ -2,14 +2,17 @@ import { ChevronDown, ChevronRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Age, Button } from '#renderer/components/ui/index.ts'
 import { type Caveat, CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
+import { useSelectedNamespaces } from '#renderer/platform/live/index.ts'
+import { formatAddress } from '#renderer/routing/index.ts'
 import type { SourceLoadState } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getAuditCaveats } from '../audit/auditCaveats.ts'
 import styles from './Policies.module.css'
 import type { PolicyAudit } from './usePolicyAudit.ts'
 
-interface PolicyFooterProps {
+interface PolicyFooterProps extends ContextProps {
   readonly unusedCount: number
   readonly showsUnused: boolean
   readonly onToggle: () => void
@@ -19,6 +22,7 @@ interface PolicyFooterProps {
 
 /** The folded policies, the state of the audit and the view's caveats. */
 export function PolicyFooter({
+  context,
   unusedCount,
   showsUnused,
   onToggle,
@@ -34,14 +38,24 @@ export function PolicyFooter({
       : []),
     ...getAuditCaveats(run?.view ?? null, results.summary),
   ]
+  const [first, ...others] = useSelectedNamespaces(context)
+  const place = others.length > 0 ? 'the selected namespaces' : first
+  const unusedText = place
+    ? `${pluralize(unusedCount, 'policy does', 'policies do')} not apply in ${place}`
+    : `${pluralize(unusedCount, 'policy applies', 'policies apply')} nowhere`
   const Chevron = showsUnused ? ChevronDown : ChevronRight
   return (
     <div className={styles.footer}>
       {unusedCount > 0 && (
         <Button variant="quiet" isPressed={showsUnused} onPress={onToggle}>
           <Chevron size={12} aria-hidden="true" />
-          {`${pluralize(unusedCount, 'policy applies', 'policies apply')} nowhere`}
+          {unusedText}
         </Button>
+      )}
+      {unusedCount > 0 && first !== undefined && (
+        <a href={formatAddress({ view: 'coverage', context, namespace: others.length > 0 ? '' : first })}>
+          See why
+        </a>
       )}
       <span className="spacer" />
       {isRunning && <span>Auditing…</span>}

@@ -3,22 +3,31 @@ import { LocalTable, type LocalTableProps } from '#renderer/components/table/ind
 import { StatusIcon, useMinWidth } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { EnforcementBar } from '../detail/EnforcementBar.tsx'
 import styles from './Policies.module.css'
 import { buildPolicyTable, columnNames, getRuleText, type PolicyRow } from './policyRows.ts'
 
 interface PolicyTableProps extends ContextProps, Pick<LocalTableProps, 'reveal'> {
   readonly rows: readonly PolicyRow[]
-  readonly namespaces: PolicyCatalog['namespaces']
+  /** Undefined if the namespaces could not be listed. */
+  readonly namespaceCount: number | undefined
   readonly onSelect: (key: string) => void
 }
 
 const defaultSort = { column: columnNames.violations, descending: false }
 
-export function PolicyTable({ context, rows, namespaces, reveal, onSelect }: PolicyTableProps): ReactNode {
+export function PolicyTable({
+  context,
+  rows,
+  namespaceCount,
+  reveal,
+  onSelect,
+}: PolicyTableProps): ReactNode {
   const isNarrow = !useMinWidth(1200)
-  const table = useMemo(() => buildPolicyTable(rows, namespaces, isNarrow), [rows, namespaces, isNarrow])
+  const table = useMemo(
+    () => buildPolicyTable(rows, namespaceCount, isNarrow),
+    [rows, namespaceCount, isNarrow],
+  )
   const rowsByKey = useMemo(() => new Map(rows.map(row => [row.key, row])), [rows])
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     ({ key }, column) => {

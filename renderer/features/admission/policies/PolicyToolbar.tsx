@@ -22,18 +22,12 @@ export function PolicyToolbar({
   countText,
   onChange,
 }: PolicyToolbarProps): ReactNode {
-  const { policies, namespaces } = catalog
+  const { policies } = catalog
   const bindField = fieldProps(filter, onChange)
   return (
     <div className={styles.toolbar}>
       <TextFilter label="Filter policies" {...bindField('text')} />
       <ChoiceFilter label="Engine:" choices={policies.map(({ engine }) => engine)} {...bindField('engine')} />
-      <ChoiceFilter
-        label="Namespace:"
-        choices={namespaces?.map(({ name }) => name) ?? []}
-        allowsCustomValue={namespaces === null}
-        {...bindField('namespace')}
-      />
       <ChoiceFilter
         label="Resource:"
         choices={getResourceChoices(policies)}

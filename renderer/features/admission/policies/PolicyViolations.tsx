@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
 import { Section } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useStream } from '#renderer/platform/live/index.ts'
+import { useSelectedNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import styles from '../detail/Detail.module.css'
 import type { PolicyRow } from './policyRows.ts'
@@ -20,7 +20,8 @@ interface PolicyViolationsProps extends ContextProps {
 export function PolicyViolations({ context, row, audit }: PolicyViolationsProps): ReactNode {
   const { policy, constraint, violations } = row
   const policies = [constraint?.name ?? policy.name]
-  const namespaces = policy.ref?.namespace ? [policy.ref.namespace] : []
+  const selected = useSelectedNamespaces(context)
+  const namespaces = policy.ref?.namespace ? [policy.ref.namespace] : [...selected]
   const hasRows = violations !== null && (violations.count > 0 || violations.isPartial)
   const scope = { context, policies, policyKind: policy.kind, namespaces, ...getRunScope(audit.run) }
   const view = useStream('violations.view', hasRows ? { ...scope, query } : null).value

@@ -34,9 +34,9 @@ it.each([
     false,
     undefined,
   ],
-  ['a binding that selects nothing', [policy('p'), bind('other')], 'Nowhere', true, undefined],
-  ['no binding', [policy('p')], 'Nowhere', true, undefined],
-  ['a missing policy', [bind('deny')], 'Nowhere', false, 'bad'],
+  ['a binding that selects nothing', [policy('p'), bind('other')], 'Off', true, undefined],
+  ['no binding', [policy('p')], 'Off', true, undefined],
+  ['a missing policy', [bind('deny')], 'Off', false, 'bad'],
   [
     'cluster-scoped resources',
     [policy('p', matching('clusterroles')), bind('other')],
@@ -61,14 +61,14 @@ it.each([
   [
     'a missing optional parameter',
     [policy('p', withParameter), bind('deny', paramRef('Allow'))],
-    'Nowhere',
+    'Off',
     false,
     'warning',
   ],
   [
     'a parameter that nothing needs',
     [policy('p', withParameter), bind('other', paramRef('Deny'))],
-    'Nowhere',
+    'Off',
     true,
     undefined,
   ],
@@ -128,4 +128,23 @@ it('shortens a name only where it does not differ', () => {
     'b',
     ...names.slice(2),
   ])
+})
+
+it.each([
+  [['a'], 'Deny in 1', false, undefined],
+  [['b'], 'Failing in 1', false, 'bad'],
+  [['d'], 'Off', true, undefined],
+  [['absent'], 'Unknown in 1', false, undefined],
+])('considers only the selected namespaces %j', (selected, text, isUnused, tone) => {
+  const parameter = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'limits', namespace: 'a' } }
+  const objects = [
+    policy('p', withParameter),
+    bind('deny', paramRef('Deny')),
+    bind('warn', paramRef('Deny')),
+    parameter,
+  ]
+  const listings = buildPolicyListings(createCatalog([...namespaces, ...objects]), selected)
+  expect(
+    listings.map(item => [describeEnforcement(item.enforcement), item.isUnused, item.problem?.tone]),
+  ).toEqual([[text, isUnused, tone]])
 })

@@ -1,6 +1,7 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
-import { type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
+import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import { toListEntries } from '#shared/policy/catalog/catalog.ts'
+import { mayMatchNamespace } from '#shared/policy/catalog/coverage.ts'
 import {
   createEnforcementResolver,
   type Enforcement,
@@ -8,7 +9,12 @@ import {
   isUnused,
 } from '#shared/policy/catalog/enforcement.ts'
 import { summarizePolicy } from '#shared/policy/catalog/summary.ts'
-import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import type {
+  CatalogBinding,
+  CatalogNamespace,
+  CatalogPolicy,
+  PolicyCatalog,
+} from '#shared/policy/catalog/types.ts'
 import { podSecurityKind } from '#shared/policy/catalog/types.ts'
 import { capitalize } from '#shared/text/index.ts'
 
@@ -25,10 +31,16 @@ export interface PolicyListing {
   readonly enforcement: Enforcement
   readonly isUnused: boolean
   /** The worst problem that needs action. */
-  readonly problem: (Pick<EntryFinding, 'id' | 'label'> & { readonly tone: Tone }) | null
+  readonly problem: { readonly tone: Tone; readonly label: string } | null
 }
 
-export function buildPolicyListings({ policies, namespaces }: PolicyCatalog): readonly PolicyListing[] {
+/** @param selected the namespaces to consider. Empty for all. */
+export function buildPolicyListings(
+  catalog: PolicyCatalog,
+  selected: readonly string[] = [],
+): readonly PolicyListing[] {
+  const { policies } = catalog
+  const namespaces = selectNamespaces(catalog, selected)
   const getEnforcement = createEnforcementResolver(namespaces)
   const entries = policies.flatMap(toListEntries)
   const shorten = createNameShortener(entries.map(({ name }) => name))
@@ -36,8 +48,9 @@ export function buildPolicyListings({ policies, namespaces }: PolicyCatalog): re
     const { policy } = entry
     const name = policy.kind === podSecurityKind ? `Pod Security ${entry.name}`.trim() : entry.name
     const enforcement = getEnforcement(policy)
-    const unused = isUnused(policy, enforcement)
-    const [worst] = unused ? [] : getActionableProblems(policy)
+    const scoped = selected.length === 0 ? policy : withoutOtherProblems(policy, namespaces ?? [])
+    const unused = isUnused(scoped, enforcement)
+    const [worst] = unused ? [] : getActionableProblems(scoped)
     return {
       ...entry,
       name,
@@ -45,9 +58,34 @@ export function buildPolicyListings({ policies, namespaces }: PolicyCatalog): re
       summary: summarizePolicy(policy),
       enforcement,
       isUnused: unused,
-      problem: worst ? { id: worst.id, tone: toneOfFinding(worst), label: capitalize(worst.label) } : null,
+      problem: worst ? { tone: toneOfFinding(worst), label: capitalize(worst.label) } : null,
     }
   })
+}
+
+function selectNamespaces(
+  { namespaces }: PolicyCatalog,
+  selected: readonly string[],
+): PolicyCatalog['namespaces'] {
+  if (selected.length === 0) return namespaces
+  return selected.map(
+    name => namespaces?.find(namespace => namespace.name === name) ?? { name, labels: null },
+  )
+}
+
+/** Drops the problems of bindings that affect only other namespaces. */
+function withoutOtherProblems(policy: CatalogPolicy, namespaces: readonly CatalogNamespace[]): CatalogPolicy {
+  const bindings = policy.bindings.map(binding => {
+    const { namespaces: conditions, outcomeOverride, hasClusterKinds } = binding
+    if (conditions === null || hasClusterKinds) return binding
+    const matching = namespaces.filter(namespace => mayMatchNamespace(conditions, namespace))
+    const lacksParameter = matching.some(({ name }) => outcomeOverride?.namespaces?.includes(name) ?? true)
+    const problems = binding.problems.filter(({ id }) =>
+      id === 'parameter-missing' ? lacksParameter : matching.length > 0,
+    )
+    return { ...binding, problems }
+  })
+  return { ...policy, bindings }
 }
 
 /** Drops the part after the first dot if other names have it too, and the rest is unique. */

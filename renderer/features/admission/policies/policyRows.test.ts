@@ -57,12 +57,11 @@ it('lists broken policies, then those that block objects, then the widest, then 
 
 it.each([
   [{ text: 'not BOUND' }, ['unbound']],
-  [{ namespace: 'ci' }, ['no-delete']],
   [{ resource: 'pods' }, ['all', 'unbound']],
   [{ engine: 'Pod Security' }, []],
 ])('filters by %o', (filter, names) => {
   const rows = buildPolicyRows(listings, createResults(null))
-  expect(namesOf(filterRows(rows, { ...noFilter, ...filter }, catalog.namespaces))).toEqual(names)
+  expect(namesOf(filterRows(rows, { ...noFilter, ...filter }))).toEqual(names)
 })
 
 it.each([

@@ -6,8 +6,7 @@ import { describeRules } from '#shared/admission/model/format.ts'
 import { mayMatchResource } from '#shared/admission/model/rules.ts'
 import type { Column } from '#shared/ipc/index.ts'
 import { actionsOf, getPolicyProblems } from '#shared/policy/catalog/catalog.ts'
-import { canApply, computeCoverage } from '#shared/policy/catalog/coverage.ts'
-import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
 import { pluralize, splitFilterTerms, truncate } from '#shared/text/index.ts'
 import { getReach, type PolicyListing } from './policyListings.ts'
 import {
@@ -31,11 +30,10 @@ export interface PolicyRow extends PolicyListing {
 export interface PolicyFilter {
   readonly text: string
   readonly engine: string
-  readonly namespace: string
   readonly resource: string
 }
 
-export const noFilter: PolicyFilter = { text: '', engine: '', namespace: '', resource: '' }
+export const noFilter: PolicyFilter = { text: '', engine: '', resource: '' }
 
 const maxRuleLength = 200
 const collator = new Intl.Collator('en', { numeric: true })
@@ -90,10 +88,10 @@ interface PolicyTable {
 /** The cells of drawn columns hold their sort keys. A narrow table omits the engine, which the details show. */
 export function buildPolicyTable(
   rows: readonly PolicyRow[],
-  namespaces: PolicyCatalog['namespaces'],
+  namespaceCount: number | undefined,
   isNarrow: boolean,
 ): PolicyTable {
-  const barColumn = namespaces === null ? 'Namespaces' : pluralize(namespaces.length, 'namespace')
+  const barColumn = namespaceCount === undefined ? 'Namespaces' : pluralize(namespaceCount, 'namespace')
   const definitions: readonly (readonly [string, string, (row: PolicyRow, index: number) => string])[] = [
     [
       columnNames.name,
@@ -154,16 +152,8 @@ function getSearchText({ name, policy, summary }: PolicyListing): string {
   return terms.join('\n').toLowerCase()
 }
 
-export function filterRows(
-  rows: readonly PolicyRow[],
-  filter: PolicyFilter,
-  namespaces: PolicyCatalog['namespaces'],
-): readonly PolicyRow[] {
+export function filterRows(rows: readonly PolicyRow[], filter: PolicyFilter): readonly PolicyRow[] {
   const terms = splitFilterTerms(filter.text)
-  const namespace = namespaces?.find(({ name }) => name === filter.namespace) ?? {
-    name: filter.namespace,
-    labels: null,
-  }
   const [resource = '', subresource = ''] = filter.resource.split('/')
   return rows.filter(row => {
     const { policy } = row
@@ -171,7 +161,6 @@ export function filterRows(
     return (
       terms.every(term => text.includes(term)) &&
       (filter.engine === '' || policy.engine === filter.engine) &&
-      (filter.namespace === '' || canApply(computeCoverage(policy, namespace).state)) &&
       (resource === '' || mayMatchResource(policy.resourceRules, resource, subresource))
     )
   })

@@ -34,14 +34,20 @@ export interface PolicyAudit {
   readonly cancel: () => void
 }
 
+/** The audit covers the whole cluster. `namespaces` narrows only the counts, and is empty for all. */
 export function usePolicyAudit(
   context: ContextId,
   catalog: PolicyCatalog,
   listings: readonly PolicyListing[],
+  namespaces: readonly string[],
 ): PolicyAudit {
   const key = getPoliciesRunKey(context)
   const run = useAuditRun(key)
-  const summary = useStream('violations.summary', { context, ...getRunScope(run) }).value
+  const summary = useStream('violations.summary', {
+    context,
+    namespaces: [...namespaces],
+    ...getRunScope(run),
+  }).value
   const fingerprints = useMemo(() => getFingerprints(listings), [listings])
   const audited = run && auditedFingerprints.get(run.request)
   const auditedIds = useMemo(

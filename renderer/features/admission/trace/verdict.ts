@@ -74,7 +74,8 @@ export function getRequestVerdict(trace: Trace, subject: string): Verdict {
   if (verdict === 'allowed') {
     const warning = steps.find(step => getStepState(step) === 'warned')
     const count = trace.warnings.length
-    const headline = `The ${subject} is allowed${count === 0 ? '' : ` with ${pluralize(count, 'warning')}`}`
+    const auditNote = warning?.outcome === 'audited' ? ', because the rule that it violates only audits' : ''
+    const headline = `The ${subject} is allowed${count === 0 ? auditNote : ` with ${pluralize(count, 'warning')}`}`
     if (findUnmodeledKind(trace) !== null)
       return createVerdict('unknown', `${headline}, but its validation was not checked`, warning, [])
     return createVerdict(count === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])

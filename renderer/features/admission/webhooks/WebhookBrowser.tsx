@@ -14,6 +14,7 @@ import { allOperations } from '#shared/admission/model/rules.ts'
 import type { WebhookInventory, WebhookSelection } from '#shared/ipc/index.ts'
 import { type ContextId, isLoading, type ResourceInfo, toResource } from '#shared/kube/index.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { useUrlSelection } from '../useUrlSelection.ts'
 import { type Assessment, assessWebhook, compareAssessments, getConfigurationKey } from './assessWebhook.ts'
@@ -101,7 +102,9 @@ export function WebhookBrowser({ context, inventory, catalog, selection }: Webho
         onChange={next => updateState({ filter: next })}
       >
         <span className={styles.hint}>
-          {isLoading(sources) ? 'Loading…' : formatWebhookCount(visible.length, webhooks.length)}
+          {isLoading(sources)
+            ? 'Loading…'
+            : `${formatWebhookCount(visible.length, webhooks.length)} in ${pluralize(new Set(visible.map(getConfigurationKey)).size, 'configuration')}`}
         </span>
         <CaveatChip caveats={caveats} />
         <Button isPressed={isTable} onPress={toggleTable}>

@@ -34,7 +34,11 @@ export function assessWebhook(entry: WebhookEntry, health: WebhookHealth | undef
   const base = { entry, health, latency, ...getStatusDisplay(health) }
   const effect = getFailureEffect(entry, health)
   if (effect !== null)
-    return { ...base, state: effect, label: effect === 'blocked' ? 'Blocking requests' : 'Bypassed' }
+    return {
+      ...base,
+      state: effect,
+      label: effect === 'blocked' ? 'Failing: blocks requests' : 'Failing: bypassed',
+    }
   if (health?.status === 'failing')
     return { ...base, state: 'atRisk', tone: 'warning', label: 'Failing, but unused' }
   if (health?.status === 'slow') return { ...base, state: 'slow' }

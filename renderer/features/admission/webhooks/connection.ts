@@ -47,7 +47,9 @@ export function getConnection(assessment: Assessment, cause: ClusterProblem | un
   const hops = [getServerHop(assessment), ...links]
   if (health?.status !== 'failing') return { hops, brokenIndex: null }
   const index = links.findIndex(({ tone }) => tone === 'bad')
-  return { hops, brokenIndex: index < 0 ? hops.length - 1 : index + 1 }
+  // Calls reach a Service without endpoints, and fail after it.
+  const isLastLink = index < 0 || (index > 0 && service?.servicePort != null && service.total === 0)
+  return { hops, brokenIndex: isLastLink ? hops.length - 1 : index + 1 }
 }
 
 function getServerHop({ entry, health, latency, tone, state, label }: Assessment): Hop {

@@ -69,8 +69,8 @@ describe('webhook cards', () => {
       ...{ open: health('failing', 5), closed: health('failing', 5), unused: health('failing') },
     }
     expect(buildCards(objects, statuses)).toEqual([
-      ['e', 'bad', 'Blocking requests'],
-      ['d', 'bad', 'Bypassed'],
+      ['e', 'bad', 'Failing: blocks requests'],
+      ['d', 'bad', 'Failing: bypassed'],
       ['c', 'warning', 'Slowest: 3 s of 5 s'],
       ['f', 'warning', 'Failing, but unused'],
       ['b', 'good', '24 ms · 2 calls'],
@@ -106,7 +106,7 @@ describe('webhook cards', () => {
 it.each([
   ['a working webhook', health('working', 0.01), [true], null, ['good', 'good', 'good', 'good']],
   ['no calls', health('notVerified'), [true], null, [undefined, undefined, undefined, undefined]],
-  ['no endpoints', health('failing'), [], 'Service', [undefined, undefined, 'bad', undefined]],
+  ['no endpoints', health('failing'), [], 'Pods', [undefined, undefined, 'bad', undefined]],
   ['unready Pods', health('failing'), [false], 'Pods', [undefined, undefined, undefined, 'bad']],
   [
     'a wrong CA',

@@ -15,7 +15,11 @@ export function buildPolicyStages(
   catalog: PolicyCatalog | null,
   request: RequestFilter,
 ): Readonly<Record<PolicyFlavor, Stage>> {
-  const listings = catalog === null ? [] : buildPolicyListings(narrowCatalog(catalog, request.namespace))
+  const selected = request.namespace === '' ? [] : [request.namespace]
+  const listings =
+    catalog === null
+      ? []
+      : buildPolicyListings({ ...catalog, policies: getNativePolicies(catalog) }, selected)
   const isPending = catalog === null || isLoading(catalog.sources)
   const isIncomplete = catalog?.sources.some(
     ({ kind, state }) => state === 'unreadable' && kind.includes('AdmissionPolicy'),
@@ -26,10 +30,10 @@ export function buildPolicyStages(
     const hiddenCount = members.length - shown.length
     const hidden = hasRequest(request)
       ? `${hiddenCount} not matched`
-      : `${pluralize(hiddenCount, 'applies', 'apply')} nowhere`
+      : `${pluralize(hiddenCount, 'policy applies', 'policies apply')} nowhere`
     return {
       title,
-      cards: shown.sort(compareListings).map(listing => toCard(context, listing, request)),
+      cards: shown.sort(compareListings).map(listing => toCard(context, listing)),
       footer: isPending
         ? 'Loading…'
         : isIncomplete
@@ -45,17 +49,10 @@ export function buildPolicyStages(
   }
 }
 
-function narrowCatalog(catalog: PolicyCatalog, namespace: string): PolicyCatalog {
-  const native = catalog.policies.filter(
-    ({ webhooks, aliases }) => webhooks === undefined || aliases !== undefined,
+function getNativePolicies({ policies }: PolicyCatalog): readonly CatalogPolicy[] {
+  return mergePodSecurity(
+    policies.filter(({ webhooks, aliases }) => webhooks === undefined || aliases !== undefined),
   )
-  const policies = mergePodSecurity(native)
-  if (namespace === '') return { ...catalog, policies }
-  const selected = catalog.namespaces?.find(({ name }) => name === namespace) ?? {
-    name: namespace,
-    labels: null,
-  }
-  return { ...catalog, policies, namespaces: [selected] }
 }
 
 /** One card for all levels. It links to the first. */
@@ -97,14 +94,8 @@ function compareListings(a: PolicyListing, b: PolicyListing): number {
   return rank(a) - rank(b) || getReach(b) - getReach(a)
 }
 
-function toCard(context: ContextId, listing: PolicyListing, { namespace }: RequestFilter): Card {
-  const { key, shortName, policy, constraint, enforcement } = listing
-  // A parameter that is missing in another namespace does not affect this request.
-  const isElsewhere =
-    namespace !== '' &&
-    listing.problem?.id === 'parameter-missing' &&
-    enforcement.segments[0]?.state !== 'failing'
-  const problem = isElsewhere ? null : listing.problem
+function toCard(context: ContextId, listing: PolicyListing): Card {
+  const { key, shortName, policy, constraint, enforcement, problem } = listing
   const status = problem?.label ?? describeEnforcement(enforcement)
   return {
     id: key,

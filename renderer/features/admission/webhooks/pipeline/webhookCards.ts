@@ -101,7 +101,12 @@ function describeStatus(
   hasMetrics: boolean,
 ): Pick<Card, 'tone' | 'status' | 'shortStatus' | 'weight'> {
   if (state === 'blocked' || state === 'bypassed')
-    return { tone, status: label, shortStatus: state === 'blocked' ? 'Blocking' : label, weight: 'important' }
+    return {
+      tone,
+      status: label,
+      shortStatus: state === 'blocked' ? 'Blocking' : 'Bypassed',
+      weight: 'important',
+    }
   const latency = members
     .filter(item => !isFailing(item))
     .flatMap(item => item.latency ?? [])
