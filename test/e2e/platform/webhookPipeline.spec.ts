@@ -90,9 +90,7 @@ test('draws webhooks and policies with a policy library and three faults', async
 
     await test.step('Policies shows what is enforced, with the violations of a background audit', async () => {
       await goTo(page, 'policies')
-      await expect(row(/^service-type/)).toContainText(
-        /Failing in 1, Deny in 1, Warn in 1.*Parameter missing/,
-      )
+      await expect(row(/^service-type/)).toContainText(/Broken in 1, Deny in 1, Warn in 1.*Parameter missing/)
       await expect(row(/^privilege-escalation/)).toContainText(
         /must not allow.*Deny in 1, Warn in 3.*2 blocked · 3 warned/,
       )
@@ -100,7 +98,7 @@ test('draws webhooks and policies with a policy library and three faults', async
       await expect(row(/^image-tag/).locator('[data-tone]')).toHaveCount(0)
       const paths = page.getByRole('region', { name: 'Policy graph' }).locator('li li')
       await expect(paths).toHaveText([
-        /storefront.*Missing.*Denies every/,
+        /storefront.*Missing.*Denies all services/,
         /payments.*ClusterIP.*No violations/,
         /catalog.*ClusterIP, LoadBalancer.*1 warned/,
       ])

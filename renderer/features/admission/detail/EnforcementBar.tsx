@@ -3,8 +3,8 @@ import type { Enforcement } from '#shared/policy/catalog/enforcement.ts'
 import type { CoverageState } from '#shared/policy/catalog/types.ts'
 import styles from './EnforcementBar.module.css'
 
-export const actionLabels: Readonly<Record<CoverageState, string>> = {
-  failing: 'Failing',
+const actionLabels: Readonly<Record<CoverageState, string>> = {
+  failing: 'Broken',
   enforced: 'Deny',
   unknown: 'Unknown',
   warned: 'Warn',

@@ -9,6 +9,7 @@ import { urlFor } from '#renderer/routing/index.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import { isLoading } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { useUrlSelection } from '../useUrlSelection.ts'
@@ -130,7 +131,11 @@ function PolicyBody({ context, catalog, urlSelection }: PolicyBodyProps): ReactN
       )}
       <PolicyToolbar
         {...{ context, catalog, filter }}
-        countText={isLoading(catalog.sources) ? 'Loading…' : `${rows.length} of ${allRows.length}`}
+        countText={
+          isLoading(catalog.sources)
+            ? 'Loading…'
+            : `${rows.length} of ${pluralize(allRows.length, 'policy', 'policies')}`
+        }
         onChange={next => updateSelection({ filter: next })}
       />
       {activeRow === undefined ? (

@@ -1,9 +1,10 @@
-import { type ReactNode, useCallback, useMemo } from 'react'
+import { type ReactNode, useCallback, useMemo, useRef } from 'react'
 import { LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
-import { StatusIcon, useMinWidth } from '#renderer/components/ui/index.ts'
+import { StatusIcon, useSize } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { EnforcementBar } from '../detail/EnforcementBar.tsx'
+import { LongName } from '../detail/LongName.tsx'
 import styles from './Policies.module.css'
 import { buildPolicyTable, columnNames, getRuleText, type PolicyRow } from './policyRows.ts'
 
@@ -23,11 +24,9 @@ export function PolicyTable({
   reveal,
   onSelect,
 }: PolicyTableProps): ReactNode {
-  const isNarrow = !useMinWidth(1200)
-  const table = useMemo(
-    () => buildPolicyTable(rows, namespaceCount, isNarrow),
-    [rows, namespaceCount, isNarrow],
-  )
+  const frame = useRef<HTMLDivElement>(null)
+  const { width } = useSize(frame)
+  const table = useMemo(() => buildPolicyTable(rows, namespaceCount, width), [rows, namespaceCount, width])
   const rowsByKey = useMemo(() => new Map(rows.map(row => [row.key, row])), [rows])
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     ({ key }, column) => {
@@ -37,16 +36,18 @@ export function PolicyTable({
     [rowsByKey],
   )
   return (
-    <LocalTable
-      {...{ context, ...table, initialSort: defaultSort, reveal, renderCell }}
-      label="Policies"
-      onActiveChange={row => row && onSelect(row.key)}
-      onOpen={({ key }) => {
-        const { constraint, policy } = rowsByKey.get(key) ?? {}
-        const ref = constraint?.ref ?? policy?.ref ?? policy?.bindings[0]?.ref
-        if (ref) navigate(urlFor.object(context, ref))
-      }}
-    />
+    <div ref={frame} className="pane">
+      <LocalTable
+        {...{ context, ...table, initialSort: defaultSort, reveal, renderCell }}
+        label="Policies"
+        onActiveChange={row => row && onSelect(row.key)}
+        onOpen={({ key }) => {
+          const { constraint, policy } = rowsByKey.get(key) ?? {}
+          const ref = constraint?.ref ?? policy?.ref ?? policy?.bindings[0]?.ref
+          if (ref) navigate(urlFor.object(context, ref))
+        }}
+      />
+    </div>
   )
 }
 
@@ -57,7 +58,7 @@ function Cell({ row, column }: Readonly<{ row: PolicyRow; column: string }>): Re
         <>
           <span className={styles.icon}>{row.tone && <StatusIcon tone={row.tone} />}</span>
           <span className={styles.rowName} title={row.name}>
-            {row.shortName}
+            <LongName name={row.shortName} />
           </span>
         </>
       )

@@ -54,7 +54,7 @@ it.each([
   [
     'a missing required parameter',
     [policy('p', withParameter), bind('warn', { ...warn, ...paramRef('Deny') })],
-    'Failing in 2',
+    'Broken in 2',
     false,
     'bad',
   ],
@@ -132,7 +132,7 @@ it('shortens a name only where it does not differ', () => {
 
 it.each([
   [['a'], 'Deny in 1', false, undefined],
-  [['b'], 'Failing in 1', false, 'bad'],
+  [['b'], 'Broken in 1', false, 'bad'],
   [['d'], 'Off', true, undefined],
   [['absent'], 'Unknown in 1', false, undefined],
 ])('considers only the selected namespaces %j', (selected, text, isUnused, tone) => {

@@ -54,7 +54,7 @@ export function buildPolicyListings(
     return {
       ...entry,
       name,
-      shortName: policy.kind === podSecurityKind ? name : shorten(name),
+      shortName: policy.kind === podSecurityKind ? name.replace(/:latest$/, '') : shorten(name),
       summary: summarizePolicy(policy),
       enforcement,
       isUnused: unused,

@@ -1,6 +1,7 @@
 /** The paths of a policy's graph: binding, namespaces, parameter values and result. */
 
 import type { Tone } from '#renderer/components/ui/index.ts'
+import { describeResources } from '#shared/admission/model/format.ts'
 import type { PolicyParameters, ViolationCount } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import {
@@ -110,7 +111,7 @@ function getPaths(binding: CatalogBinding, inputs: PathInputs): readonly PolicyP
       return {
         namespaces,
         parameter,
-        result: getResult(state, parameter, getViolations(binding, namespaces, inputs), inputs),
+        result: getResult(binding, state, parameter, getViolations(binding, namespaces, inputs), inputs),
       }
     })
   })
@@ -168,13 +169,22 @@ function getViolations(
   return getPolicyViolations(policy, results, count => isHere(count) && isOwn(count))
 }
 
+function describeDenial({ restrictions }: CatalogBinding, { resourceRules }: CatalogPolicy): string {
+  const resources = describeResources(resourceRules)
+  return restrictions.length === 0 && /^\w+s$/.test(resources)
+    ? `Denies all ${resources}`
+    : 'Denies all matching requests'
+}
+
 function getResult(
+  binding: CatalogBinding,
   state: CoverageState,
   parameter: PathParameter | null,
   violations: ReturnType<typeof getPolicyViolations>,
   { policy, results }: PathInputs,
 ): PathResult {
-  if (state === 'failing') return { tone: 'bad', text: parameter ? 'Denies every request' : 'Failing' }
+  if (state === 'failing')
+    return { tone: 'bad', text: parameter ? describeDenial(binding, policy) : 'Failing' }
   if (!canApply(state)) return { tone: 'warning', text: 'Requests are not checked' }
   if (state === 'mutated') return { text: 'Changes matching objects' }
   if (violations?.count)

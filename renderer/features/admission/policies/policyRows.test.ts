@@ -121,7 +121,7 @@ it('groups the namespaces that have the same parameter values and result', () =>
   expect(
     describePaths(createResults({}, [count({ denied: 2 }, { binding: 'a', objectNamespace: 'b' })])),
   ).toEqual([
-    ['e', undefined, 'Denies every request', 'bad'],
+    ['e', undefined, 'Denies all pods', 'bad'],
     ['b', '3', '2 blocked', 'warning'],
     ['a,c', '3', 'No violations', 'good'],
     ['d', '9', 'No violations', 'good'],

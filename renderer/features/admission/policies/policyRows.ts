@@ -36,6 +36,8 @@ export interface PolicyFilter {
 export const noFilter: PolicyFilter = { text: '', engine: '', resource: '' }
 
 const maxRuleLength = 200
+const scrollbarWidth = 16
+const nameCharWidth = 6.8
 const collator = new Intl.Collator('en', { numeric: true })
 const tonesWorstFirst: readonly (Tone | undefined)[] = ['bad', 'warning', 'unknown', undefined]
 
@@ -81,7 +83,7 @@ export const columnNames = { name: 'Name', rule: 'Rule', engine: 'Engine', viola
 interface PolicyTable {
   readonly columns: readonly Column[]
   readonly rows: readonly LocalRow[]
-  /** In pixels, by column name. The name and the rule share the rest. */
+  /** In pixels, by column name. */
   readonly widths: Readonly<Record<string, number>>
 }
 
@@ -89,8 +91,9 @@ interface PolicyTable {
 export function buildPolicyTable(
   rows: readonly PolicyRow[],
   namespaceCount: number | undefined,
-  isNarrow: boolean,
+  width: number,
 ): PolicyTable {
+  const isNarrow = width < 940
   const barColumn = namespaceCount === undefined ? 'Namespaces' : pluralize(namespaceCount, 'namespace')
   const definitions: readonly (readonly [string, string, (row: PolicyRow, index: number) => string])[] = [
     [
@@ -112,6 +115,17 @@ export function buildPolicyTable(
     ],
   ]
   const shown = definitions.filter(([name]) => !isNarrow || name !== columnNames.engine)
+  const fixed = {
+    [columnNames.engine]: isNarrow ? 0 : 100,
+    [barColumn]: isNarrow ? 240 : 290,
+    [columnNames.violations]: isNarrow ? 150 : 170,
+  }
+  const rest = Math.max(
+    260,
+    Object.values(fixed).reduce((left, used) => left - used, width - scrollbarWidth),
+  )
+  const longestName = rows.reduce((max, { shortName }) => Math.max(max, shortName.length), 10)
+  const nameWidth = Math.round(Math.min(rest / 2, longestName * nameCharWidth + 36))
   return {
     columns: shown.map(([name, description]) => ({ name, description, type: 'string', priority: 0 })),
     rows: rows.map((row, index) => ({
@@ -120,11 +134,7 @@ export function buildPolicyTable(
       name: row.shortName,
       cells: shown.map(([, , getCell]) => getCell(row, index)),
     })),
-    widths: {
-      [columnNames.engine]: 100,
-      [barColumn]: isNarrow ? 240 : 300,
-      [columnNames.violations]: isNarrow ? 150 : 180,
-    },
+    widths: { ...fixed, [columnNames.name]: nameWidth, [columnNames.rule]: rest - nameWidth },
   }
 }
 

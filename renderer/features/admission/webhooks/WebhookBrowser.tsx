@@ -2,7 +2,7 @@ import { type ReactNode, type Ref, useMemo, useRef, useState } from 'react'
 import { ExportMenu } from '#renderer/components/graph/export/ExportMenu.tsx'
 import { drawElement } from '#renderer/components/graph/export/element.ts'
 import { useWebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { Button, NoMatches, SplitPane } from '#renderer/components/ui/index.ts'
+import { Button, NoMatches, SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
 import { type Caveat, CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
@@ -101,11 +101,7 @@ export function WebhookBrowser({ context, inventory, catalog, selection }: Webho
         {...{ inventory, filter, statuses, isTable }}
         onChange={next => updateState({ filter: next })}
       >
-        <span className={styles.hint}>
-          {isLoading(sources)
-            ? 'Loading…'
-            : `${formatWebhookCount(visible.length, webhooks.length)} in ${pluralize(new Set(visible.map(getConfigurationKey)).size, 'configuration')}`}
-        </span>
+        <WebhookCount visible={visible} inventory={inventory} />
         <CaveatChip caveats={caveats} />
         <Button isPressed={isTable} onPress={toggleTable}>
           Table
@@ -127,6 +123,17 @@ export function WebhookBrowser({ context, inventory, catalog, selection }: Webho
       />
     </>
   )
+}
+
+function WebhookCount({
+  visible,
+  inventory,
+}: Pick<WebhookBrowserProps, 'inventory'> & { readonly visible: readonly WebhookEntry[] }): ReactNode {
+  const isWide = useMinWidth(1200)
+  const count = formatWebhookCount(visible.length, inventory.webhooks.length)
+  const configurations = pluralize(new Set(visible.map(getConfigurationKey)).size, 'configuration')
+  const text = isWide && visible.length > 0 ? `${count} in ${configurations}` : count
+  return <span className={styles.hint}>{isLoading(inventory.sources) ? 'Loading…' : text}</span>
 }
 
 interface Request {

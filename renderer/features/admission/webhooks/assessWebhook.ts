@@ -1,5 +1,6 @@
 import { getStatusDisplay } from '#renderer/components/problems/webhookStatus.ts'
 import type { Tone } from '#renderer/components/ui/index.ts'
+import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { getFailureEffect } from '#shared/admission/health/health.ts'
 import {
   findQuantileBucket,
@@ -43,9 +44,14 @@ export function assessWebhook(entry: WebhookEntry, health: WebhookHealth | undef
     return { ...base, state: 'atRisk', tone: 'warning', label: 'Failing, but unused' }
   if (health?.status === 'slow') return { ...base, state: 'slow' }
   const risk = entry.problems.find(({ severity }) => severity === 'high' || severity === 'medium')
-  if (risk !== undefined) return { ...base, state: 'atRisk', tone: 'warning', label: capitalize(risk.label) }
+  if (risk !== undefined) return { ...base, state: 'atRisk', tone: 'warning', label: describeRisk(risk) }
   if (health?.status === 'working') return { ...base, state: 'working' }
   return { ...base, state: health?.status === 'failedEarlier' || health?.needsTest ? 'doubtful' : 'idle' }
+}
+
+/** A card has no CA column that would say what expires. */
+function describeRisk({ id, label }: EntryFinding): string {
+  return id === 'ca-bundle-expires' ? `CA ${label}` : capitalize(label)
 }
 
 /** The mean. Without the sum of the durations, the histogram bucket of the median. */

@@ -73,7 +73,7 @@ function StageColumn({ stage, height, selectedId, onSelect }: StageColumnProps):
                 aria-expanded={false}
                 onClick={event => toggle(event.currentTarget)}
               >
-                <span className="truncated">{describeFold(item.cards)}</span>
+                <span className="truncated">{describeFold(item.cards, items.length === 1)}</span>
               </button>
             </li>
           ) : (
@@ -109,14 +109,14 @@ function StageColumn({ stage, height, selectedId, onSelect }: StageColumnProps):
   )
 }
 
-function describeFold(cards: readonly Card[]): string {
+function describeFold(cards: readonly Card[], isAll: boolean): string {
   const names = cards
     .slice(0, 6)
     .map(({ title }) => title)
     .join(', ')
   const first = cards[0]?.position
   return first === undefined
-    ? `${cards.length} more: ${names}`
+    ? `${cards.length} ${isAll ? 'in all' : 'more'}: ${names}`
     : `${first}–${cards.at(-1)?.position} ${names}`
 }
 

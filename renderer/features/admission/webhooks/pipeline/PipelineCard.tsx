@@ -3,6 +3,7 @@ import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
 import type { CallsPerMinute } from '#shared/admission/health/types.ts'
 import { EnforcementBar } from '../../detail/EnforcementBar.tsx'
+import { LongName } from '../../detail/LongName.tsx'
 import styles from './Pipeline.module.css'
 import type { Card } from './types.ts'
 
@@ -21,7 +22,9 @@ export function PipelineCard({ card, isCompact, isSelected, onSelect }: Pipeline
       <span className={styles.line}>
         {tone && <StatusIcon tone={tone} />}
         {position && <span className="strong tabular">{position} </span>}
-        <span className={styles.title}>{title} </span>
+        <span className={styles.title}>
+          <LongName name={title} />{' '}
+        </span>
         {isCompact && <span className={styles.shortStatus}>{shortStatus}</span>}
       </span>
       {!isCompact && (

@@ -9,6 +9,9 @@ import { buildPolicyListings, getReach, type PolicyListing } from '../../policie
 import { hasRequest, matchesRequest, type RequestFilter } from '../webhookFilter.ts'
 import type { Card, Stage } from './types.ts'
 
+/** With more policies than this, only those with problems keep a card of their own. */
+const maxActiveCards = 12
+
 /** The policies that the API server evaluates itself. Those of Kyverno and Gatekeeper run in their webhooks. */
 export function buildPolicyStages(
   context: ContextId,
@@ -33,7 +36,9 @@ export function buildPolicyStages(
       : `${pluralize(hiddenCount, 'policy applies', 'policies apply')} nowhere`
     return {
       title,
-      cards: shown.sort(compareListings).map(listing => toCard(context, listing)),
+      cards: shown
+        .sort(compareListings)
+        .map(listing => toCard(context, listing, shown.length > maxActiveCards)),
       footer: isPending
         ? 'Loading…'
         : isIncomplete
@@ -94,7 +99,8 @@ function compareListings(a: PolicyListing, b: PolicyListing): number {
   return rank(a) - rank(b) || getReach(b) - getReach(a)
 }
 
-function toCard(context: ContextId, listing: PolicyListing): Card {
+function toCard(context: ContextId, listing: PolicyListing, isCrowded: boolean): Card {
+  const healthyWeight = isCrowded && listing.policy.kind !== podSecurityKind ? 'quiet' : 'active'
   const { key, shortName, policy, constraint, enforcement, problem } = listing
   const status = problem?.label ?? describeEnforcement(enforcement)
   return {
@@ -105,7 +111,7 @@ function toCard(context: ContextId, listing: PolicyListing): Card {
     status,
     shortStatus:
       problem?.label ?? describeEnforcement({ ...enforcement, segments: enforcement.segments.slice(0, 1) }),
-    weight: problem?.tone === 'bad' ? 'important' : problem ? 'risk' : 'active',
+    weight: problem?.tone === 'bad' ? 'important' : problem ? 'risk' : healthyWeight,
     enforcement: problem ? undefined : enforcement,
     target: {
       type: 'link',
