@@ -78,7 +78,9 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
           { id: 'close', label: 'Close context', run: () => requestClose(context) },
         ]}
       />
-      <NamespaceScope context={context} />
+      <span className={styles.namespaces}>
+        <NamespaceScope context={context} />
+      </span>
       {isSettingsOpen && entry && (
         <ContextOptionsDialog entry={entry} onClose={() => setIsSettingsOpen(false)} />
       )}

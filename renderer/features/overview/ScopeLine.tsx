@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Button, Chip } from '#renderer/components/ui/index.ts'
+import { Button, Chip, useDelay } from '#renderer/components/ui/index.ts'
 import { NamespaceSelect, selectNamespaces } from '#renderer/components/view/NamespaceSelect.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
@@ -30,9 +30,7 @@ export function ScopeLine({ context, selected, list, pods, hiddenCount }: ScopeL
         <strong>{shown.length > maxNames ? formatNameList(shown, maxNames) : shown.join(', ')}</strong> ·
       </span>
       <NamespaceSelect contexts={[context]} selected={shown} trigger={<Button>Add namespace</Button>} />
-      {forbidden.length > 0 && (
-        <Chip tone="warning">{`No permission to list Pods in ${formatNameList(forbidden)}`}</Chip>
-      )}
+      {forbidden.length > 0 && <ForbiddenChip key={forbidden.join()} namespaces={forbidden} />}
       {missing.length > 0 && <Chip tone="warning">{`Not found: ${formatNameList(missing)}`}</Chip>}
       {hiddenCount > 0 && (
         <Button onPress={() => selectNamespaces(context, [], false)}>
@@ -41,4 +39,12 @@ export function ScopeLine({ context, selected, list, pods, hiddenCount }: ScopeL
       )}
     </section>
   )
+}
+
+/** A new namespace counts as forbidden until its access review returns. */
+const reviewDelayMs = 2000
+
+function ForbiddenChip({ namespaces }: { readonly namespaces: readonly string[] }): ReactNode {
+  if (!useDelay(reviewDelayMs)) return null
+  return <Chip tone="warning">{`No permission to list Pods in ${formatNameList(namespaces)}`}</Chip>
 }
