@@ -38,7 +38,6 @@ const watchHeaderTimeoutMs = 4000
 /** The API server itself gives up on a request after 60 seconds. */
 const requestTimeoutMs = 65_000
 const versionCheckJitterMs = 500
-const openingBrace = 0x7b
 
 /**
  * Sends the list and watch requests for one collection and writes the results to its store. The reflector
@@ -354,7 +353,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
           return chunk.outcome
         }
         this.#phases.markUpToDate()
-        if (chunk.type === 'end') return this.#getEndOutcome(lines.flush())
+        if (chunk.type === 'end') return this.#requests.getEndOutcome(lines.flush(), this.version)
         this.lastByteAt = this.#now()
         guard.recordBytes(chunk.bytes.length)
         const outcome = await this.#applyLines(decoder, lines.push(chunk.bytes))
@@ -496,13 +495,5 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   /** 30 to 60 minutes, like the server's own default, so that renewals are rare and spread out. */
   #randomTimeoutSeconds(): number {
     return Math.round(1800 + 1800 * this.#environment.random())
-  }
-
-  /** @param rest the bytes after the last newline */
-  #getEndOutcome(rest: Buffer): WatchOutcome {
-    if (rest.length === 0) return { type: this.version === '' ? 'incompleteStream' : 'ended' }
-    if (rest[0] !== openingBrace) return this.#requests.malformed('invalid JSON at the end of the stream')
-    const message = 'The connection was lost in the middle of a watch event.'
-    return { type: 'disconnected', error: this.#requests.withContext({ kind: 'unreachable', message }) }
   }
 }

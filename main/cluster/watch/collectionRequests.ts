@@ -5,6 +5,8 @@ import { Decoder } from './decode.ts'
 import { describeTarget, getRequest, getSelectedName, type RequestOptions } from './target.ts'
 import type { ReceivedItem, RequestFormat, WatchTarget } from './types.ts'
 
+const openingBrace = 0x7b
+
 /** The request options, decoders and error context of one collection, according to current discovery. */
 export class CollectionRequests {
   readonly target: WatchTarget
@@ -59,6 +61,17 @@ export class CollectionRequests {
   malformed(reason: string): WatchOutcome {
     const message = `Invalid response from the API server (${reason}). Reloading the list.`
     return { type: 'malformed', error: this.withContext({ kind: 'serverFault', message }) }
+  }
+
+  /**
+   * @param rest the bytes after the last newline
+   * @param version empty while there is no complete list
+   */
+  getEndOutcome(rest: Uint8Array, version: string): WatchOutcome {
+    if (rest.length === 0) return { type: version === '' ? 'incompleteStream' : 'ended' }
+    if (rest[0] !== openingBrace) return this.malformed('invalid JSON at the end of the stream')
+    const message = 'The connection was lost in the middle of a watch event.'
+    return { type: 'disconnected', error: this.withContext({ kind: 'unreachable', message }) }
   }
 
   withContext(error: AppErrorBody): AppErrorBody {
