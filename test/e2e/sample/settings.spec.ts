@@ -74,8 +74,8 @@ test('shows every Settings section', async ({ page, open }) => {
     await expect(page.getByRole('list', { name: 'Read-only patterns' })).toContainText('*prod')
     await page.getByRole('button', { name: 'All contexts' }).click()
     const grid = page.getByRole('grid', { name: 'Contexts' })
-    await expect(grid.getByRole('row', { name: /^eu-prod read-only/ })).toBeVisible()
-    await expect(grid.getByRole('row', { name: /^dev read-only/ })).toHaveCount(0)
+    await expect(grid.getByRole('row', { name: /^eu-prod .*read-only/ })).toBeVisible()
+    await expect(grid.getByRole('row', { name: /^dev .*read-only/ })).toHaveCount(0)
   })
 
   await test.step('sections do not scroll horizontally at 200% zoom or at 1024 × 700', async () => {
