@@ -139,7 +139,8 @@ const auditRequest = z.strictObject({
   namespaces: z.array(z.string().max(253)).max(2000).optional(),
   /** Keeps the results out of the views that show the context's latest audit. */
   isPrivate: z.literal(true).optional(),
-  /** The user did not start the audit. It is private, lists no Secrets, stops if the cluster is large, and cannot be exported. */
+  /** The user did not start the audit. It is private, reads no Secrets, stops if the cluster is large,
+   * and cannot be exported. */
   isBackground: z.literal(true).optional(),
   /** Also checks Pods and workloads against the Pod Security labels of their namespaces. */
   includesPodSecurity: z.literal(true).optional(),

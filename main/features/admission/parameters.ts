@@ -4,10 +4,11 @@ import { buildParamQuery, type ParamLookup } from '#shared/admission/model/param
 import { policyKind, readBinding, readPolicy } from '#shared/admission/model/policies.ts'
 import type { PolicyParameters } from '#shared/ipc/index.ts'
 import { identityOf, itemsOf, type KubeObject, toResource } from '#shared/kube/index.ts'
+import { admissionGroup } from '#shared/policy/audit/clusterState.ts'
 import { toCatalogRules } from '#shared/policy/catalog/nativeRules.ts'
 import { type ParameterObject, toParameterValues } from '#shared/policy/catalog/parameterValues.ts'
 import { hideSecretData, isSecretResource } from '#shared/secrets/index.ts'
-import { admissionGroup, readParameters } from './policies.ts'
+import { readParameters } from './policies.ts'
 
 /** Keeps the message within the protocol's limit. */
 const maxObjects = 400

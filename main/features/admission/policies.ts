@@ -7,8 +7,7 @@ import {
 import type { ParamLookup } from '#shared/admission/model/params.ts'
 import { formatSelectorQuery } from '#shared/admission/model/selectors.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
-
-export const admissionGroup = 'admissionregistration.k8s.io'
+import { admissionGroup } from '#shared/policy/audit/clusterState.ts'
 
 export const policyKinds = ['ValidatingAdmissionPolicy', 'MutatingAdmissionPolicy']
 export const bindingKinds = policyKinds.map(kind => `${kind}Binding`)

@@ -7,7 +7,7 @@ import type { Discovery, Violation } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, ruleLabel } from '#shared/policy/audit/labels.ts'
 import type { AuditEffect } from '#shared/policy/audit/types.ts'
-import { podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './ViolationLine.module.css'
 

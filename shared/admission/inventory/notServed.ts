@@ -20,11 +20,16 @@ export function checkRulesServed(
   // Rules often name API groups that are not installed, so report those only if no rule can match.
   const missingGroups = new Set<string>()
   let servedCount = 0
+  // A rule for `['', apps]` and `[pods, deployments]` lists combinations that nobody means.
+  let isOnlyCombinations = true
   for (const rule of rules) {
     for (const group of rule.apiGroups) {
       for (const resource of rule.resources) {
         const unserved = findUnservedVersions(rule, group, resource, matchPolicy, servedApis)
         if (unserved.length < rule.apiVersions.length) servedCount += 1
+        isOnlyCombinations &&= rule.apiGroups.some(
+          other => findUnservedVersions(rule, other, resource, matchPolicy, servedApis).length === 0,
+        )
         if (unserved.length > 0 && !isGroupServed(group, servedApis)) missingGroups.add(group)
         else
           for (const version of unserved)
@@ -47,7 +52,10 @@ export function checkRulesServed(
         'rules-not-served',
         'not served',
         `The API server does not serve ${names}. Those rules never match.`,
-        { title: 'Some rules list resources that are not served' },
+        {
+          title: 'Some rules list resources that are not served',
+          ...(isOnlyCombinations && { severity: 'low' }),
+        },
       )
 }
 

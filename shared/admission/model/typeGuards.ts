@@ -17,7 +17,7 @@ export function areTypeWarningsGuarded({ typeChecking, match, validations }: Pol
     const index = /^spec\.validations\[(\d+)\]\.expression$/.exec(warning.fieldRef)?.[1]
     const tokens = tokenizeCel(validations[Number(index)]?.expression ?? '')
     const failedKinds = new Set(parseTypeWarning(warning).flatMap(({ kinds }) => kinds))
-    const readsKind = tokens.some(({ type, text }) => type === 'member' && text === 'kind')
+    const readsKind = tokens.some(({ type }, index) => type === 'root' && tokens[index + 2]?.text === 'kind')
     return readsKind && failedKinds.size > 0 && failedKinds.size < kindCount
   }
   return typeChecking.warnings.every(isGuarded)

@@ -20,9 +20,9 @@ import {
   toManifestRef,
 } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
-import { podSecurityKind } from '../catalog/types.ts'
 import type { ImpactItem } from './impact.ts'
 import type { AuditFinding } from './types.ts'
+import { podSecurityKind } from './types.ts'
 
 export interface LevelChange {
   readonly namespace: string

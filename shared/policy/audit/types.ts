@@ -1,5 +1,8 @@
 import type { ManifestRef } from '#shared/kube/index.ts'
 
+/** The `kind` of a Pod Security level, in audit results and in the policy catalog. */
+export const podSecurityKind = 'Pod Security level'
+
 /** What a policy would do if an existing object were resubmitted, from most to least severe. */
 export const auditEffects = [
   'denied',

@@ -23,13 +23,13 @@ export interface Enforcement {
   /** The number of namespaces in the cluster. */
   readonly total: number
   /**
-   * The policy's effect if it has no segments: on cluster-scoped objects, outside admission, or in namespaces
-   * that could not be listed. Null if it has segments or applies nowhere.
+   * An effect that the segments do not show: a stricter one on cluster-scoped objects, one outside admission,
+   * or one in namespaces that could not be listed.
    */
-  readonly elsewhere: { readonly place: Place; readonly state: CoverageState } | null
+  readonly elsewhere: { readonly scope: OtherScope; readonly state: CoverageState } | null
 }
 
-type Place = 'cluster' | 'background' | 'unknown'
+type OtherScope = 'cluster' | 'background' | 'unknown'
 
 /** Returns a memoized function, because the policies of a library share a few selectors. */
 export function createEnforcementResolver(
@@ -44,7 +44,13 @@ export function createEnforcementResolver(
     ])
     const key = JSON.stringify([scopes, policy.fallbackOutcome?.state])
     const segments = getOrCreate(cache, key, () => findSegments(policy, namespaces ?? []))
-    const elsewhere = segments.length > 0 ? null : findOtherEffect(policy, namespaces !== null)
+    const other = findOtherEffect(policy, namespaces !== null)
+    const [strictest] = segments
+    const isStricter =
+      other?.scope === 'cluster' &&
+      strictest &&
+      coverageStates.indexOf(other.state) < coverageStates.indexOf(strictest.state)
+    const elsewhere = strictest === undefined || isStricter ? other : null
     return { segments, total: namespaces?.length ?? 0, elsewhere }
   }
 }
@@ -63,12 +69,12 @@ function findSegments(
 function findOtherEffect(policy: CatalogPolicy, areNamespacesKnown: boolean): Enforcement['elsewhere'] {
   const active = policy.bindings.filter(({ outcomeOverride }) => outcomeOverride?.state !== 'inactive')
   const isUnknown = !areNamespacesKnown && active.some(({ namespaces }) => namespaces !== null)
-  if (isUnknown || policy.fallbackOutcome?.state === 'unknown') return { place: 'unknown', state: 'unknown' }
+  if (isUnknown || policy.fallbackOutcome?.state === 'unknown') return { scope: 'unknown', state: 'unknown' }
   const states = active.map(getClusterState)
   const state = coverageStates.filter(canApply).find(candidate => states.includes(candidate))
-  if (state !== undefined) return { place: 'cluster', state }
+  if (state !== undefined) return { scope: 'cluster', state }
   const runsInBackground = policy.bindings.some(({ isBackgroundOnly }) => isBackgroundOnly)
-  return runsInBackground ? { place: 'background', state: 'inactive' } : null
+  return runsInBackground ? { scope: 'background', state: 'inactive' } : null
 }
 
 /** The effect on cluster-scoped objects, which pass every namespace selector. */

@@ -2,11 +2,25 @@
 
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
+import { exactOrWildcard, type Rule } from '#shared/admission/model/rules.ts'
 import { isEmptySelector, type LabelSelector } from '#shared/admission/model/selectors.ts'
 import type { Setting } from '#shared/admission/model/setting.ts'
+import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type { FieldManager } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import type { CatalogField } from './types.ts'
+
+/** Namespaces do not count, because namespace selectors apply to them too. */
+export function matchesClusterKinds(rules: readonly Rule[], { resources }: ServedResources): boolean {
+  const kinds = resources.filter(({ namespaced, resource }) => !namespaced && resource !== 'namespaces')
+  const matches = (rule: Rule): boolean =>
+    kinds.some(
+      ({ group, resource }) =>
+        exactOrWildcard(rule.apiGroups, group) &&
+        rule.resources.some(pattern => ['*', resource].includes(pattern.split('/')[0] ?? '')),
+    )
+  return rules.some(rule => rule.scope !== 'Namespaced' && matches(rule))
+}
 
 export function describeRestrictions(
   objectSelectors: readonly (LabelSelector | undefined)[],

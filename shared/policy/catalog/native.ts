@@ -9,11 +9,16 @@ import {
 import { describeResources, formatNameList } from '#shared/admission/model/format.ts'
 import { type Policy, policyKind } from '#shared/admission/model/policies.ts'
 import { toSelectorConditions } from '#shared/admission/model/selectors.ts'
-import { areTypeWarningsGuarded } from '#shared/admission/model/typeGuards.ts'
 import { getListError, itemsOf } from '#shared/kube/index.ts'
 import { hashText } from '#shared/text/index.ts'
 import { describeSelector } from './coverage.ts'
-import { createField, createManagersField, createSettingField, describeRestrictions } from './match.ts'
+import {
+  createField,
+  createManagersField,
+  createSettingField,
+  describeRestrictions,
+  matchesClusterKinds,
+} from './match.ts'
 import { getTypeCheckStatus, toCatalogRules } from './nativeRules.ts'
 import { readDescription } from './summary.ts'
 import type {
@@ -43,7 +48,12 @@ export function buildNativeCatalog(snapshot: PolicySnapshot): CatalogSource {
       'lookup' in params ? itemsOf(snapshot.parameters(params.lookup)) : [],
     )
     return {
-      ...toCatalogPolicy(entry, ownBindings, hasAllBindings),
+      ...toCatalogPolicy(
+        entry,
+        ownBindings,
+        hasAllBindings,
+        matchesClusterKinds(entry.policy.match.rules, snapshot.servedApis),
+      ),
       description: descriptions.get(entry.id) ?? '',
       parameterRevision: hashText(parameters.map(({ metadata }) => metadata.resourceVersion).join()),
     }
@@ -65,6 +75,7 @@ function toCatalogPolicy(
   entry: PolicyEntry,
   bindings: readonly BindingEntry[],
   hasAllBindings: boolean,
+  hasClusterKinds: boolean,
 ): CatalogPolicy {
   const { id, ref, policy, problems, wildcardResources } = entry
   const { match, paramKind } = policy
@@ -85,7 +96,7 @@ function toCatalogPolicy(
     matchPolicy: match.matchPolicy.value,
     paramKind,
     rules: toCatalogRules(policy),
-    bindings: bindings.map(binding => toCatalogBinding(binding, entry)),
+    bindings: bindings.map(binding => toCatalogBinding(binding, entry, hasClusterKinds)),
     ...(fallbackOutcome && { fallbackOutcome }),
     ...(policy.flavor === 'validating' && { check: getTypeCheckStatus(policy) }),
     fields: [
@@ -122,7 +133,11 @@ function createPlaceholderPolicy(id: string, bindings: readonly BindingEntry[]):
   }))
 }
 
-function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null): CatalogBinding {
+function toCatalogBinding(
+  entry: BindingEntry,
+  policyEntry: PolicyEntry | null,
+  hasClusterKinds = false,
+): CatalogBinding {
   const { id, ref, binding, matchScope, params, problems } = entry
   const { match, paramRef } = binding
   const outcomeOverride = getOutcomeOverride(entry, policyEntry)
@@ -143,7 +158,7 @@ function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null):
         ? ['Mutate']
         : validationActions.filter(action => binding.validationActions.includes(action)),
     namespaces: matchScope?.hasNamespacedKinds === false ? null : namespaces,
-    hasClusterKinds: matchScope?.hasClusterKinds ?? false,
+    hasClusterKinds: hasClusterKinds && matchScope?.hasClusterKinds === true,
     restrictions: policyEntry === null ? [] : describeLimits(entry, policyEntry.policy),
     ...(outcomeOverride && { outcomeOverride }),
     parameter: toParameter(entry),
@@ -196,7 +211,7 @@ function getOutcomeOverride(
   )
   if (noMatchProblem !== undefined) return { state: 'inactive', reason: noMatchProblem.detail }
   if (policy.failurePolicy.value === 'Ignore') {
-    if (policy.typeChecking.state === 'warnings' && !areTypeWarningsGuarded(policy))
+    if (policy.typeChecking.state === 'warnings')
       return {
         state: 'unknown',
         reason: 'The policy has type errors and failurePolicy Ignore, so it may allow every request.',

@@ -8,6 +8,7 @@ import {
   readPolicy,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import type { Labels } from '#shared/kube/index.ts'
+import { podSecurityKind } from '../audit/types.ts'
 import type {
   CatalogBinding,
   CatalogNamespace,
@@ -15,7 +16,6 @@ import type {
   CoverageOutcome,
   PolicyAction,
 } from './types.ts'
-import { podSecurityKind } from './types.ts'
 
 const actionByMode = { enforce: 'Deny', warn: 'Warn', audit: 'Audit' } as const satisfies Record<
   string,

@@ -4,8 +4,6 @@ import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { TypeWarning } from '#shared/admission/model/typeChecking.ts'
 import type { Labels, ObjectRef, SourceLoadState } from '#shared/kube/index.ts'
 
-export const podSecurityKind = 'Pod Security level'
-
 /** `Call` is for webhooks, whose response is not known in advance. */
 export type PolicyAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete' | 'Call'
 

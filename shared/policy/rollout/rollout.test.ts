@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { at, type KubeObject } from '#shared/kube/index.ts'
 import { exemptionOf, sourceOf } from '#test/support/rolloutCluster.ts'
-import { podSecurityKind } from '../catalog/types.ts'
+import { podSecurityKind } from '../audit/types.ts'
 import { createRollout } from './rollout.ts'
 import type { Rollout } from './types.ts'
 

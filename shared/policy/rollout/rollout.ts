@@ -1,6 +1,6 @@
 /** Enforce and Add exception: the smallest change for each, in the terms of the policy's engine. */
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { podSecurityKind } from '../catalog/types.ts'
+import { podSecurityKind } from '../audit/types.ts'
 import { createGatekeeperRollout } from './gatekeeper.ts'
 import { createCelRollout } from './kyvernoCel.ts'
 import { createClassicRollout } from './kyvernoClassic.ts'

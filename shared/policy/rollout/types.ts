@@ -2,8 +2,8 @@ import type { Rule } from '#shared/admission/model/rules.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { AuditorOptions } from '../audit/auditor.ts'
+import { podSecurityKind } from '../audit/types.ts'
 import type { CatalogBinding, CatalogNamespace, CatalogPolicy } from '../catalog/types.ts'
-import { podSecurityKind } from '../catalog/types.ts'
 
 export const hasRollout = (kind: string): boolean =>
   kind === podSecurityKind ||

@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { callSceneWebhooks, installAdmissionScene } from '../../support/platform/admissionScene.ts'
+import { callExampleWebhooks, installAdmissionExample } from '../../support/platform/admissionExample.ts'
 import { closeDialogs, goTo, openInSidebar } from '../navigation.ts'
 import { pipeline, showWebhookTable } from '../pipeline.ts'
 import { expect, test } from '../platform.ts'
@@ -12,10 +12,10 @@ test('draws webhooks and policies with a policy library and three faults', async
   platform,
   openOverview,
 }) => {
-  const removeScene = await installAdmissionScene(platform)
+  const removeExample = await installAdmissionExample(platform)
   const folder = await mkdtemp(join(tmpdir(), 'pipeline-'))
   try {
-    await callSceneWebhooks(platform)
+    await callExampleWebhooks(platform)
     await openOverview()
     await page.setViewportSize({ width: 1024, height: 700 })
     const card = (name: RegExp) => pipeline(page).getByRole('button', { name })
@@ -123,6 +123,6 @@ test('draws webhooks and policies with a policy library and three faults', async
     })
   } finally {
     await rm(folder, { recursive: true })
-    await removeScene()
+    await removeExample()
   }
 })

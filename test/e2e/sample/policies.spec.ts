@@ -15,7 +15,7 @@ test('lists policies with their problems, bindings and violations', async ({ pag
   await page.getByLabel('Filter policies').fill('no-host-network')
   await expect(row(/no-host-network .*Not bound/)).toBeVisible()
   await page.getByLabel('Filter policies').fill('pod security')
-  await expect(row(/restricted:.*Deny/).first()).toBeVisible()
+  await expect(row(/Pod Security restricted.*Deny/).first()).toBeVisible()
   await page.getByLabel('Filter policies').fill('other than latest')
   await expect(grid.getByRole('row')).toHaveCount(2)
   await expect(details).toContainText('type check outdated')

@@ -1,6 +1,6 @@
 /** Random policies for each engine. Each applies only to the namespaces whose label `case` is its name. */
 import type { KubeObject } from '#shared/kube/index.ts'
-import { podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import type { RolloutPolicy } from '#shared/policy/rollout/types.ts'
 import type { SeededRandom } from '../patchRandom.ts'
 import { binding, type Flaw, manifest, nativePolicy, requestRule, toPolicy } from './manifests.ts'

@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import { isAppError } from '#shared/errors/index.ts'
 import type { RolloutRequest } from '#shared/ipc/index.ts'
-import { podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import { reportFigure } from '../figures.ts'
 import { SeededRandom } from '../patchRandom.ts'
 import type { RolloutDriver } from './driver.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import { sharedCluster } from '../sharedCluster.ts'
 import { startWriteHarness } from '../writesEngine.ts'
 import { nativeCase } from './objects.ts'

@@ -289,3 +289,25 @@ it('reports the strictest Pod Security mode of each level that a Pod violates', 
     'plain warned restricted:latest',
   ])
 })
+
+it('reads no Secret parameter in the background, and lists nothing for an unbound policy', async () => {
+  const withSecret = {
+    ...policy,
+    spec: { ...Object(policy.spec), paramKind: { apiVersion: 'v1', kind: 'Secret' } },
+  }
+  const paramRef = { name: 'x', namespace: 'a', parameterNotFoundAction: 'Deny' }
+  const unbound = { ...forResources('*'), metadata: { name: 'unbound' } }
+  const objects = [
+    withSecret,
+    unbound,
+    { ...binding, spec: { ...Object(binding.spec), paramRef } },
+    namespace,
+    configMap,
+    { ...configMap, kind: 'Secret' },
+  ]
+  const session = await runAudit(objects, { request: { isBackground: true }, clock: systemClock })
+  expect(await session.findings()).toMatchObject([
+    { effect: 'unknown', message: expect.stringContaining('Secret parameters') },
+  ])
+  expect(session.view().done).toBe(1)
+})

@@ -81,8 +81,6 @@ export class AuditSession {
   readonly #loader: ClusterStateLoader
   readonly #gaps: AppErrorBody[] = []
   readonly #engineGaps: string[] = []
-  /** Set once the loader is closed, since the results must stay masked. */
-  #keptSecrets: readonly KubeObject[] | null = null
   readonly #assumptions: string[] = [
     'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE are evaluated with an UPDATE request that changes nothing.',
   ]
@@ -127,7 +125,7 @@ export class AuditSession {
   }
 
   get #secrets(): Iterable<KubeObject> {
-    return this.#keptSecrets ?? this.#loader.loadedSecrets()
+    return this.#loader.loadedSecrets()
   }
 
   view(): AuditView {
@@ -250,7 +248,6 @@ export class AuditSession {
 
   /** A background audit keeps only its findings, not its watches and its worker. */
   async #releaseResources(): Promise<void> {
-    this.#keptSecrets = [...this.#secrets]
     this.#loader.close()
     await this.#results.detach().catch(ignoreErrors())
   }

@@ -12,6 +12,7 @@ import {
 } from '#shared/kube/index.ts'
 import { Overlay } from '#shared/overlay/index.ts'
 import { Auditor, type ObjectAuditResult } from '#shared/policy/audit/auditor.ts'
+import { createBoundPolicyFilter, toBackgroundState } from '#shared/policy/audit/backgroundState.ts'
 import { admissionKindQuery, overlayCluster, withPolicies } from '#shared/policy/audit/clusterState.ts'
 import { compareFindings } from '#shared/policy/audit/compare.ts'
 import { DeniedUpdateCounter } from '#shared/policy/audit/deniedUpdates.ts'
@@ -23,7 +24,6 @@ import {
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
-import { withNamespaceList } from '#shared/policy/audit/namespaceList.ts'
 import { predictNextChildren } from '#shared/policy/audit/nextChildren.ts'
 import { hasPods, predictNextPod, toWorkloadResult } from '#shared/policy/audit/nextPod.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
@@ -136,7 +136,8 @@ export class AuditRun {
     this.#templateResources = workloads.filter(info => !byKey.has(resourceKey(info)))
     for (const info of this.#templateResources) byKey.set(resourceKey(info), info)
     // Listing Secrets raises alerts in many clusters, so only an audit that the user starts does it.
-    if (review !== undefined || this.#config.isBackground) this.#skipsSecrets = byKey.delete('/secrets')
+    if (review !== undefined || this.#config.isBackground)
+      this.#skipsSecrets = byKey.delete('/secrets') || this.#skipsSecrets
     this.#resources = [...byKey.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
     this.#engineResources = engineOnly.map(resourceKey)
     this.#byKind.clear()
@@ -303,7 +304,10 @@ export class AuditRun {
     // The audit user is assumed to be an administrator, so no access review is needed.
     const authorize: ClusterState['authorize'] = request =>
       request.subject === user ? { decision: 'allow', reason: '' } : cluster.authorize(request)
-    const state = this.#config.isBackground ? withNamespaceList(cluster) : cluster
+    const onSkipSecrets = (): void => {
+      this.#skipsSecrets = true
+    }
+    const state = this.#config.isBackground ? toBackgroundState(cluster, onSkipSecrets) : cluster
     return { cluster: withAssumedPermissions({ ...state, authorize }), getDependencies }
   }
 
@@ -344,6 +348,8 @@ export class AuditRun {
       const engines = new EngineAuditor(engineState, { ...common, rego, isSelected, isComparison })
       return { cluster: filtered, auditor: new Auditor(filtered, options), engines }
     }
+    if (this.#config.isBackground)
+      return [createScenario(withPolicies(cluster, createBoundPolicyFilter(cluster)))]
     if (draft === null && review === undefined) return [createScenario(cluster)]
     const extendedCluster = withEngineKinds(cluster, changedObjects)
     const overlay = new Overlay(review?.changes ?? changedObjects.map(after => ({ before: null, after })))

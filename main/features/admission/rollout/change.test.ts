@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { RolloutRequest } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
-import { podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import type { RolloutPolicy } from '#shared/policy/rollout/types.ts'
 import {
   binding,

@@ -172,3 +172,13 @@ it("groups a workload's results into one row per rule and result", () => {
   expect(groupRows(rows, 'policy')).toMatchObject([{ violationCount: 3 }])
   expect(filterRows(rows, { ...firstPage, text: 'web-1' })).toHaveLength(2)
 })
+
+it('counts the violation of a Namespace in that namespace', () => {
+  const object = { apiVersion: 'v1', kind: 'Namespace', namespace: '', name: 'shop' }
+  const results = filterByScope(mergeResults([auditFinding('shop', { object })], [], []), {
+    namespaces: ['shop'],
+  })
+  expect(countResults(results, results, item => item, true)).toMatchObject([
+    { objectNamespace: 'shop', count: 1 },
+  ])
+})

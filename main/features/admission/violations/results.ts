@@ -75,6 +75,11 @@ export function countBy<Key extends string>(
   return counts
 }
 
+/** Admission treats a Namespace as being in itself. */
+function namespaceOf({ apiVersion, kind, namespace, name }: Violation['object']): string {
+  return kind === 'Namespace' && parseApiVersion(apiVersion).group === '' ? name : namespace
+}
+
 export function filterByScope(
   { rows, truncations }: Results,
   { policies = [], policyKind, namespaces = [], object }: Omit<ViolationScope, 'context'>,
@@ -96,7 +101,7 @@ export function filterByScope(
         (matchesObject(row.object) || matchesObject(ownerOf(row.object))) &&
         matchesKind(kind) &&
         matchesPolicy(row.policy, policy, kind === 'ConstraintTemplate' ? binding : undefined) &&
-        (namespaces.length === 0 || row.objects !== undefined || namespaces.includes(row.object.namespace))
+        (namespaces.length === 0 || row.objects !== undefined || namespaces.includes(namespaceOf(row.object)))
       )
     }),
     truncations: truncations.filter(
@@ -242,7 +247,7 @@ export function countResults(
     for (const row of groupByOwner(rows, ownerOf)) {
       const { kind, policy, rule, binding = isByNamespace ? toPodRule(rule) : undefined } = getSourceRule(row)
       // A rule that was not evaluated has no object, and applies to every namespace.
-      const objectNamespace = isByNamespace && row.object.name !== '' ? row.object.namespace : undefined
+      const objectNamespace = isByNamespace && row.object.name !== '' ? namespaceOf(row.object) : undefined
       const entry = getEntry(kind, policy, policyNamespace(row), binding, objectNamespace)
       if (row.effect === 'unknown' || row.effect === 'error') entry.isPartial = true
       if (!isViolation(row)) continue

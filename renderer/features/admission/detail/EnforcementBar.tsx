@@ -17,10 +17,11 @@ const actionLabels: Readonly<Record<CoverageState, string>> = {
 
 /** For example `Deny in 1, Warn in 3`. */
 export function describeEnforcement({ segments, elsewhere }: Enforcement): string {
-  if (elsewhere?.place === 'cluster') return `${actionLabels[elsewhere.state]}, cluster-scoped`
-  if (elsewhere !== null) return elsewhere.place === 'unknown' ? 'Unknown' : 'Background only'
+  if (elsewhere !== null && elsewhere.scope !== 'cluster')
+    return elsewhere.scope === 'unknown' ? 'Unknown' : 'Background only'
+  const parts = segments.map(({ state, namespaces }) => `${actionLabels[state]} in ${namespaces.length}`)
   return (
-    segments.map(({ state, namespaces }) => `${actionLabels[state]} in ${namespaces.length}`).join(', ') ||
+    [...(elsewhere ? [`${actionLabels[elsewhere.state]} (cluster-scoped)`] : []), ...parts].join(', ') ||
     'Off'
   )
 }
@@ -34,10 +35,12 @@ interface EnforcementBarProps {
 /** The share of namespaces in which a policy denies, warns or audits, followed by the counts. */
 export function EnforcementBar({ enforcement, isAligned }: EnforcementBarProps): ReactNode {
   const { segments, total, elsewhere } = enforcement
-  const parts = elsewhere
-    ? [{ state: elsewhere.state, count: 1 }]
-    : segments.map(({ state, namespaces }) => ({ state, count: namespaces.length }))
-  const offCount = elsewhere ? 0 : total - parts.reduce((sum, { count }) => sum + count, 0)
+  const parts =
+    elsewhere && segments.length === 0
+      ? [{ state: elsewhere.state, count: 1 }]
+      : segments.map(({ state, namespaces }) => ({ state, count: namespaces.length }))
+  const offCount =
+    segments.length === 0 && elsewhere ? 0 : total - parts.reduce((sum, { count }) => sum + count, 0)
   const text = describeEnforcement(enforcement)
   return (
     <span className={styles.enforcement} title={text}>

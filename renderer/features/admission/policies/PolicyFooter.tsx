@@ -36,12 +36,15 @@ export function PolicyFooter({
     ...(failure
       ? [{ type: 'gap', text: 'Existing objects were not audited.', detail: failure.message } as const]
       : []),
+    ...(results.isSnapshot
+      ? [{ type: 'gap', text: 'Objects that the snapshot does not include were not audited.' } as const]
+      : []),
     ...getAuditCaveats(run?.view ?? null, results.summary),
   ]
   const [first, ...others] = useSelectedNamespaces(context)
-  const place = others.length > 0 ? 'the selected namespaces' : first
-  const unusedText = place
-    ? `${pluralize(unusedCount, 'policy does', 'policies do')} not apply in ${place}`
+  const location = others.length > 0 ? 'the selected namespaces' : first
+  const unusedText = location
+    ? `${pluralize(unusedCount, 'policy does', 'policies do')} not apply in ${location}`
     : `${pluralize(unusedCount, 'policy applies', 'policies apply')} nowhere`
   const Chevron = showsUnused ? ChevronDown : ChevronRight
   return (

@@ -6,8 +6,8 @@ import { useSelectedNamespaces, useStream } from '#renderer/platform/live/index.
 import { urlFor } from '#renderer/routing/index.ts'
 import styles from '../detail/Detail.module.css'
 import type { PolicyRow } from './policyRows.ts'
-import { getRunScope, type PolicyAudit } from './usePolicyAudit.ts'
-import { formatViolations } from './violations.ts'
+import { getRunScope, type PolicyAudit, withClusterScope } from './usePolicyAudit.ts'
+import { describeBlindSpot, formatViolations } from './violations.ts'
 
 const query = { start: 0, count: 5 }
 
@@ -21,9 +21,15 @@ export function PolicyViolations({ context, row, audit }: PolicyViolationsProps)
   const { policy, constraint, violations } = row
   const policies = [constraint?.name ?? policy.name]
   const selected = useSelectedNamespaces(context)
-  const namespaces = policy.ref?.namespace ? [policy.ref.namespace] : [...selected]
+  const namespaces = policy.ref?.namespace ? [policy.ref.namespace] : []
   const hasRows = violations !== null && (violations.count > 0 || violations.isPartial)
-  const scope = { context, policies, policyKind: policy.kind, namespaces, ...getRunScope(audit.run) }
+  const scope = {
+    context,
+    policies,
+    policyKind: policy.kind,
+    namespaces: namespaces.length > 0 ? namespaces : withClusterScope(selected),
+    ...getRunScope(audit.run),
+  }
   const view = useStream('violations.view', hasRows ? { ...scope, query } : null).value
   if (!hasRows) return null
   return (
@@ -36,6 +42,7 @@ export function PolicyViolations({ context, row, audit }: PolicyViolationsProps)
           omit="policy"
         />
       ))}
+      <p className="hide-empty note-text">{describeBlindSpot(policy)}</p>
       {!violations.isAudited && <p className="note-text">Reported by the engine. Not audited.</p>}
       <a className={styles.text} href={urlFor.audit(context, { policies, namespaces })}>
         Open in Violations

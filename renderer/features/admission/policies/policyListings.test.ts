@@ -34,20 +34,28 @@ it.each([
     false,
     undefined,
   ],
+  ['a rule for Namespaces', [policy('p', matching('namespaces')), bind('other')], 'Off', true, undefined],
+  [
+    'groups and resources that combine to unserved ones',
+    [policy('p', matching('pods deployments', 'CREATE', ['', 'apps'])), bind('deny')],
+    'Deny in 1',
+    false,
+    undefined,
+  ],
   ['a binding that selects nothing', [policy('p'), bind('other')], 'Off', true, undefined],
   ['no binding', [policy('p')], 'Off', true, undefined],
   ['a missing policy', [bind('deny')], 'Off', false, 'bad'],
   [
     'cluster-scoped resources',
     [policy('p', matching('clusterroles')), bind('other')],
-    'Deny, cluster-scoped',
+    'Deny (cluster-scoped)',
     false,
     undefined,
   ],
   [
     'resources of both scopes',
     [policy('p', matching('clusterroles pods')), bind('other')],
-    'Deny, cluster-scoped',
+    'Deny (cluster-scoped)',
     false,
     undefined,
   ],
@@ -93,6 +101,7 @@ it.each([
   ["object.kind != 'Pod' || object.spec.hostPID", ['ConfigMap'], undefined],
   ["object.kind != 'Pod' || object.spec.hostPDI", ['ConfigMap', 'Pod'], 'warning'],
   ['object.spec.hostPID', ['ConfigMap'], 'warning'],
+  ["object.spec.hostPID || object.metadata.ownerReferences[0].kind == 'Job'", ['ConfigMap'], 'warning'],
 ])('is amber only for a type warning that no check of the kind explains: %s', (expression, kinds, tone) => {
   const expressionWarnings = [
     { fieldRef: 'spec.validations[0].expression', warning: kinds.map(typeError).join('\n') },

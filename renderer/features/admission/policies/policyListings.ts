@@ -1,5 +1,6 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import { toListEntries } from '#shared/policy/catalog/catalog.ts'
 import { mayMatchNamespace } from '#shared/policy/catalog/coverage.ts'
 import {
@@ -15,7 +16,6 @@ import type {
   CatalogPolicy,
   PolicyCatalog,
 } from '#shared/policy/catalog/types.ts'
-import { podSecurityKind } from '#shared/policy/catalog/types.ts'
 import { capitalize } from '#shared/text/index.ts'
 
 /** A policy, or a Gatekeeper constraint, as Policies and the admission pipeline show it. */

@@ -4,6 +4,7 @@ import type { Tone } from '#renderer/components/ui/index.ts'
 import { describeResources } from '#shared/admission/model/format.ts'
 import type { PolicyParameters, ViolationCount } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import {
   canApply,
   computeCoverage,
@@ -13,6 +14,7 @@ import {
 import { getClusterState } from '#shared/policy/catalog/enforcement.ts'
 import type {
   CatalogBinding,
+  CatalogNamespace,
   CatalogPolicy,
   CoverageState,
   ParameterValues,
@@ -59,7 +61,7 @@ export interface PathInputs {
   readonly results: PolicyResults
 }
 
-interface Place {
+interface NamespaceState {
   readonly namespace: string
   readonly state: CoverageState
 }
@@ -78,6 +80,7 @@ export function formatBindingScope({ namespaces }: CatalogBinding): string {
 export function buildPolicyPaths(inputs: PathInputs): readonly BindingPaths[] {
   return inputs.policy.bindings
     .map(binding => ({ binding, paths: getPaths(binding, inputs) }))
+    .filter(({ paths }) => paths.length > 0 || inputs.policy.kind !== podSecurityKind)
     .sort((a, b) => rank(a.paths[0]) - rank(b.paths[0]))
 }
 
@@ -91,38 +94,43 @@ function getPaths(binding: CatalogBinding, inputs: PathInputs): readonly PolicyP
         result: { tone: 'unknown', text: 'Unknown' },
       },
     ]
-  const groups = Map.groupBy(findPlaces(binding, inputs), place => {
-    const parameter = getParameter(binding, place.namespace, inputs)
+  const groups = Map.groupBy(findStates(binding, inputs), member => {
+    const parameter = getParameter(binding, member.namespace, inputs)
     // Objects whose values are not known may differ.
     const values = parameter?.values.map((item, index) => item?.digest ?? parameter.refs[index])
-    const violations = getViolations(binding, [place.namespace], inputs)
+    const violations = getViolations(binding, [member.namespace], inputs)
     return JSON.stringify([
-      place.state,
+      member.state,
       parameter?.state,
       values,
       Boolean(violations?.count),
       violations?.isPartial,
     ])
   })
-  const paths = [...groups.values()].flatMap(places => {
-    const namespaces = places.map(({ namespace }) => namespace)
-    return places.slice(0, 1).map(({ namespace, state }) => {
+  const paths = [...groups.values()].flatMap(members => {
+    const namespaces = members.map(({ namespace }) => namespace)
+    return members.slice(0, 1).map(({ namespace, state }) => {
       const parameter = getParameter(binding, namespace, inputs)
       return {
         namespaces,
         parameter,
-        result: getResult(binding, state, parameter, getViolations(binding, namespaces, inputs), inputs),
+        result: getResult(binding, state, getViolations(binding, namespaces, inputs), inputs),
       }
     })
   })
   return paths.sort((a, b) => rank(a) - rank(b) || b.namespaces.length - a.namespaces.length)
 }
 
-function findPlaces(binding: CatalogBinding, { policy, namespaces }: PathInputs): readonly Place[] {
+function findStates(binding: CatalogBinding, { policy, namespaces }: PathInputs): readonly NamespaceState[] {
   const { fallbackOutcome: _fallback, ...rest } = policy
   const bound = { ...rest, bindings: [binding] }
+  const selects = ({ namespaces: conditions }: CatalogBinding, namespace: CatalogNamespace): boolean =>
+    conditions !== null && mayMatchNamespace(conditions, namespace)
+  // The audit reports a Pod only under the strictest mode of a Pod Security level.
+  const stricterModes =
+    policy.kind === podSecurityKind ? policy.bindings.slice(0, policy.bindings.indexOf(binding)) : []
   const selected = (namespaces ?? []).filter(
-    item => binding.namespaces && mayMatchNamespace(binding.namespaces, item),
+    item => selects(binding, item) && !stricterModes.some(mode => selects(mode, item)),
   )
   const clusterState = getClusterState(binding)
   return [
@@ -179,14 +187,14 @@ function describeDenial({ restrictions }: CatalogBinding, { resourceRules }: Cat
 function getResult(
   binding: CatalogBinding,
   state: CoverageState,
-  parameter: PathParameter | null,
   violations: ReturnType<typeof getPolicyViolations>,
   { policy, results }: PathInputs,
 ): PathResult {
   if (state === 'failing')
-    return { tone: 'bad', text: parameter ? describeDenial(binding, policy) : 'Failing' }
+    return { tone: 'bad', text: binding.parameter ? describeDenial(binding, policy) : 'Not enforced' }
   if (!canApply(state)) return { tone: 'warning', text: 'Requests are not checked' }
-  if (state === 'mutated') return { text: 'Changes matching objects' }
+  if (state === 'mutated')
+    return { text: binding.actions.includes('Generate') ? 'Generates objects' : 'Changes matching objects' }
   if (violations?.count)
     return { ...(violations.byEffect.denied > 0 && { tone: 'warning' }), text: formatViolations(violations) }
   if (state === 'unknown' || violations?.isPartial) return { tone: 'unknown', text: 'Unknown' }

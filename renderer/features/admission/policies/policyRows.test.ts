@@ -73,6 +73,7 @@ it.each([
   ],
   ['a partial result', createResults({}, [count({}, { isPartial: true })]), 'Unknown'],
   ['a load error', createResults({ gaps: [{}] }, [count({ denied: 3 })]), '3+ blocked'],
+  ['a snapshot', createResults({}, [], { isSnapshot: true }), 'Unknown'],
   ['skipped Secrets', createResults({ skipsSecrets: true }), 'Unknown'],
   ['reported violations only', createResults(null, [count({ denied: 3 }, { reported: 2 })]), '2 reported'],
   ['an unfinished audit', createResults(null), 'Not audited'],
@@ -128,4 +129,44 @@ it('groups the namespaces that have the same parameter values and result', () =>
   ])
   for (const results of [createResults(null), createResults({ gaps: [{}] })])
     expect(describePaths(results).map(path => path[3])).not.toContain('good')
+})
+
+const rulesOf = (...specs: readonly object[]) =>
+  specs.flatMap(spec => Object(spec).matchConstraints.resourceRules)
+
+it.each([
+  [
+    'exempts administrators',
+    { matchConditions: [{ name: 'a', expression: "!('system:masters' in request.userInfo.groups)" }] },
+    {},
+  ],
+  [
+    'matches only updates of one resource',
+    { matchConstraints: { resourceRules: rulesOf(matching('pods'), matching('configmaps', 'UPDATE')) } },
+    {},
+  ],
+  [
+    'is bound only to updates',
+    matching('pods', '*'),
+    { matchResources: { resourceRules: rulesOf(matching('pods', 'UPDATE')) } },
+  ],
+])('does not trust a clean audit of a policy that %s', (_, spec, bindingSpec) => {
+  const objects = [namespace('shop'), policy('all', spec), binding('a', 'all', bindingSpec)]
+  expect(buildPolicyRows(buildPolicyListings(createCatalog(objects)), createResults({}))).toMatchObject([
+    { result: 'Unknown' },
+  ])
+})
+
+it('draws a namespace only under the strictest mode of a Pod Security level', () => {
+  const level = (mode: string) => ({ [`pod-security.kubernetes.io/${mode}`]: 'restricted' })
+  const { policies, namespaces } = createCatalog([
+    namespace('a', { ...level('enforce'), ...level('audit') }),
+    namespace('b', level('warn')),
+  ])
+  const branches = policies.flatMap(item =>
+    buildPolicyPaths({ policy: item, namespaces, parameters: [], results: createResults({}) }),
+  )
+  expect(
+    branches.map(({ binding, paths }) => `${binding.actions} ${paths.map(path => path.namespaces)}`),
+  ).toEqual(['Deny a', 'Warn b'])
 })

@@ -6,8 +6,8 @@ import { useStream } from '#renderer/platform/live/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import { type ContextId, isLoading } from '#shared/kube/index.ts'
 import { backgroundLimits } from '#shared/policy/audit/background.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
-import { podSecurityKind } from '#shared/policy/catalog/types.ts'
 import { type AuditRun, cancelAudit, getPoliciesRunKey, startAudit, useAuditRun } from '../audit/runs.ts'
 import type { PolicyListing } from './policyListings.ts'
 import { canAudit, type PolicyResults } from './violations.ts'
@@ -45,7 +45,7 @@ export function usePolicyAudit(
   const run = useAuditRun(key)
   const summary = useStream('violations.summary', {
     context,
-    namespaces: [...namespaces],
+    namespaces: withClusterScope(namespaces),
     ...getRunScope(run),
   }).value
   const fingerprints = useMemo(() => getFingerprints(listings), [listings])
@@ -84,10 +84,15 @@ export function usePolicyAudit(
   const audit = summary?.run === finished?.runId ? finished : null
   const isAuditing = isDue || isRunning || audit !== finished
   const results = useMemo(
-    () => ({ summary, audit, auditedIds, isAuditing }),
-    [summary, audit, auditedIds, isAuditing],
+    () => ({ summary, audit, auditedIds, isAuditing, isSnapshot: catalog.isPartial === true }),
+    [summary, audit, auditedIds, isAuditing, catalog.isPartial],
   )
   return { run, results, isRunning, start: () => start(false), cancel: () => cancelAudit(key) }
+}
+
+/** Cluster-scoped objects belong to every selection of namespaces. */
+export function withClusterScope(namespaces: readonly string[]): string[] {
+  return namespaces.length === 0 ? [] : [...namespaces, '']
 }
 
 /** Selects this view's audit, since one that the user runs in Violations can cover fewer policies. */

@@ -1,4 +1,4 @@
-import { mayMatchResource } from '#shared/admission/model/rules.ts'
+import { exactOrWildcard, mayMatchResource, type Rule } from '#shared/admission/model/rules.ts'
 import type { AuditView, ViolationCount, ViolationSummary } from '#shared/ipc/index.ts'
 import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
 
@@ -11,6 +11,8 @@ export interface PolicyResults {
   readonly auditedIds: ReadonlySet<string>
   /** True while an audit runs or is about to start. */
   readonly isAuditing: boolean
+  /** True for a snapshot that may lack objects. */
+  readonly isSnapshot: boolean
 }
 
 const effectLabels = {
@@ -54,7 +56,7 @@ export function canAudit(policy: CatalogPolicy): boolean {
  */
 export function getPolicyViolations(
   policy: CatalogPolicy,
-  { summary, audit, auditedIds }: PolicyResults,
+  { summary, audit, auditedIds, isSnapshot }: PolicyResults,
   select: (count: ViolationCount) => boolean = () => true,
 ): Violations | null {
   if (summary === null) return null
@@ -86,8 +88,29 @@ export function getPolicyViolations(
     byEffect: { denied, warned, audited, reported: count - denied - warned - audited },
     count,
     isAudited: true,
-    isPartial: hasGaps(policy, audit) || counts.some(item => item.isPartial),
+    isPartial:
+      isSnapshot ||
+      hasGaps(policy, audit) ||
+      describeBlindSpot(policy) !== null ||
+      counts.some(item => item.isPartial),
   }
+}
+
+/** Why even a complete audit cannot prove that nothing violates the policy. Null if it can. */
+export function describeBlindSpot({
+  rules,
+  resourceRules,
+  bindings,
+  webhooks,
+}: CatalogPolicy): string | null {
+  if (rules.some(({ code }) => /\buserInfo\b|\bauthorizer\b/.test(code?.text ?? '')))
+    return 'The result depends on who makes the request, and the audit assumes an administrator.'
+  const matchesCreate = ({ operations }: Rule): boolean => exactOrWildcard(operations, 'CREATE')
+  const skipsUpdates = resourceRules.some(rule => !matchesCreate(rule) && rule.operations.includes('UPDATE'))
+  const hasOtherBinding = bindings.some(binding => !binding.resourceRules.every(matchesCreate))
+  return webhooks === undefined && resourceRules.some(matchesCreate) && (skipsUpdates || hasOtherBinding)
+    ? 'The audit checks only CREATE requests for this policy, and some of its rules match only other operations.'
+    : null
 }
 
 function hasGaps({ webhooks, resourceRules }: CatalogPolicy, audit: AuditView): boolean {

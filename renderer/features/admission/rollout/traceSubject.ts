@@ -2,7 +2,7 @@ import type { ExceptionSubject } from '#renderer/components/panels/rollout.ts'
 import { getStepCause } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { textAt } from '#shared/kube/index.ts'
-import { podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import { hasRollout } from '#shared/policy/rollout/types.ts'
 
 /** Returns undefined unless a policy that can have exceptions denies the traced object or its Pods. */

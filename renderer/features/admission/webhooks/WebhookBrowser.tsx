@@ -11,6 +11,7 @@ import { useContextEntry, useDiscovery, useFindings } from '#renderer/platform/l
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { allOperations } from '#shared/admission/model/rules.ts'
+import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { WebhookInventory, WebhookSelection } from '#shared/ipc/index.ts'
 import { type ContextId, isLoading, type ResourceInfo, toResource } from '#shared/kube/index.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
@@ -19,7 +20,7 @@ import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { useUrlSelection } from '../useUrlSelection.ts'
 import { type Assessment, assessWebhook, compareAssessments, getConfigurationKey } from './assessWebhook.ts'
 import { Pipeline } from './pipeline/Pipeline.tsx'
-import { buildPolicyStages } from './pipeline/policyCards.ts'
+import { buildPolicyStage } from './pipeline/policyCards.ts'
 import { buildWebhookStage } from './pipeline/webhookCards.ts'
 import { WebhookDetail } from './WebhookDetail.tsx'
 import { WebhookTable } from './WebhookTable.tsx'
@@ -39,6 +40,7 @@ interface WebhookBrowserProps extends ContextProps {
   readonly inventory: WebhookInventory
   /** Null while it loads. */
   readonly catalog: PolicyCatalog | null
+  readonly catalogError: AppErrorBody | null
   readonly selection: WebhookSelection | undefined
 }
 
@@ -47,7 +49,8 @@ function isLinked(entry: WebhookEntry, { webhook, configuration }: WebhookSelect
 }
 
 /** The admission pipeline or the table of webhooks, above the details of the selected webhook. */
-export function WebhookBrowser({ context, inventory, catalog, selection }: WebhookBrowserProps): ReactNode {
+export function WebhookBrowser(props: WebhookBrowserProps): ReactNode {
+  const { context, inventory, catalog, catalogError, selection } = props
   const { webhooks, sources } = inventory
   const linkedId = selection && (webhooks.find(entry => isLinked(entry, selection))?.id ?? null)
   const [{ filter, selectedKey }, updateState] = useUrlSelection(linkedId, noFilter, urlFor.webhooks(context))
@@ -72,7 +75,8 @@ export function WebhookBrowser({ context, inventory, catalog, selection }: Webho
   }
   const list = !isTable ? (
     <LivePipeline
-      {...{ context, webhooks, matching, catalog, request, cardId }}
+      {...{ context, inventory, matching, catalog, catalogError, request, info }}
+      selectedId={cardId}
       ref={picture}
       onSelect={select}
     />
@@ -142,14 +146,16 @@ interface Request {
   readonly info: ResourceInfo | undefined
 }
 
-/** A request for a cluster-scoped resource passes every namespace selector. */
+/** A request for a cluster-scoped resource passes every namespace selector, unless it is for a Namespace. */
+const isClusterScoped = ({ namespaced, resource }: ResourceInfo): boolean =>
+  !namespaced && resource !== 'namespaces'
+
 function useRequest(context: ContextId, filter: WebhookFilter): Request {
   const resources = useDiscovery(context)?.resources
   return useMemo(() => {
     const { group, resource } = parseChoice(filter.resource)
     const info = resources?.find(item => item.group === group && item.resource === resource && item.preferred)
-    const isClusterScoped = info?.namespaced === false && filter.resource !== 'namespaces'
-    return { request: isClusterScoped ? { ...filter, namespace: '' } : filter, info }
+    return { request: info && isClusterScoped(info) ? { ...filter, namespace: '' } : filter, info }
   }, [filter, resources])
 }
 
@@ -174,36 +180,40 @@ function useCaveats(
   ]
 }
 
-interface LivePipelineProps extends ContextProps, Pick<WebhookBrowserProps, 'catalog'> {
-  readonly webhooks: readonly WebhookEntry[]
+interface LivePipelineProps extends Omit<WebhookBrowserProps, 'selection'>, Request {
   readonly matching: readonly Assessment[]
-  readonly request: WebhookFilter
-  readonly cardId: string | null
+  readonly selectedId: string | null
   readonly onSelect: (id: string) => void
   readonly ref: Ref<HTMLDivElement>
 }
 
-function LivePipeline({
-  context,
-  webhooks,
-  matching,
-  catalog,
-  request,
-  cardId,
-  ...props
-}: LivePipelineProps): ReactNode {
+function LivePipeline(props: LivePipelineProps): ReactNode {
+  const { context, inventory, matching, catalog, catalogError, request, info, ...pipelineProps } = props
   const hasMetrics = useFindings(context).value?.metrics.state === 'read'
-  const policies = useMemo(() => buildPolicyStages(context, catalog, request), [context, catalog, request])
+  const policies = useMemo(() => {
+    const inputs = {
+      context,
+      catalog,
+      hasError: catalogError !== null,
+      request,
+      isClusterScoped: info && isClusterScoped(info),
+    }
+    return {
+      mutating: buildPolicyStage('mutating', inputs),
+      validating: buildPolicyStage('validating', inputs),
+    }
+  }, [context, catalog, catalogError, request, info])
   const stages = useMemo(() => {
-    const inputs = { all: webhooks, matching, policies: catalog?.policies ?? [], hasMetrics }
+    const { webhooks: all, sources } = inventory
+    const inputs = { all, sources, matching, policies: catalog?.policies ?? [], hasMetrics }
     return [
       policies.mutating,
       buildWebhookStage('mutating', inputs),
       policies.validating,
       buildWebhookStage('validating', inputs),
     ]
-  }, [webhooks, matching, catalog, hasMetrics, policies])
-  return <Pipeline {...props} stages={stages} selectedId={cardId} />
+  }, [inventory, matching, catalog, hasMetrics, policies])
+  return <Pipeline {...pipelineProps} stages={stages} />
 }
 
 function RequestNotice({

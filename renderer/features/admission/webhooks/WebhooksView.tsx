@@ -48,7 +48,7 @@ export function WebhooksView({ context, selection }: WebhooksViewProps) {
 function AdmissionWebhooks({ context, selection }: WebhooksViewProps): ReactNode {
   const { value: inventory, error } = useStream('admission.webhooks', { context })
   // The catalog is slower to compute, so the webhooks load first.
-  const catalog = useStream('admission.catalog', inventory && { context }).value
+  const { value: catalog, error: catalogError } = useStream('admission.catalog', inventory && { context })
   if (inventory === null) return <LoadingOrError noun="webhooks" error={error} />
   const { webhooks, sources } = inventory
   const isKnown = sources.every(
@@ -65,7 +65,7 @@ function AdmissionWebhooks({ context, selection }: WebhooksViewProps): ReactNode
   return (
     <div className={styles.view}>
       <ConnectionBanners context={context} sources={sources} error={error} />
-      <WebhookBrowser {...{ context, inventory, catalog, selection }} />
+      <WebhookBrowser {...{ context, inventory, catalog, catalogError, selection }} />
     </div>
   )
 }

@@ -63,12 +63,13 @@ function getServerHop({ entry, health, latency, tone, state, label }: Assessment
       tone: isFailing ? 'bad' : 'unknown',
       status: `${failed.toLocaleString('en')} of ${total} failed`,
     }
-  if (isFailing || calls === 0)
+  if (calls === 0)
     return {
       ...hop,
       tone: state === 'working' ? tone : undefined,
       status: state === 'working' ? label : 'No calls observed',
     }
+  if (isFailing) return { ...hop, status: `${total} before the failure` }
   const statusTone = health?.status === 'working' ? 'good' : health?.status === 'slow' ? 'warning' : 'unknown'
   return { ...hop, tone: statusTone, status: latency ? `${total}, ${latency.text} each` : total }
 }

@@ -5,17 +5,17 @@ import { engineObjectId, engineRuleId } from '#shared/admission/engines/engineId
 import type { EngineCheck, EnginePolicy } from '#shared/admission/engines/model.ts'
 import { toNameConditions } from '#shared/admission/engines/outcomes.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { exactOrWildcard, matchesNamespaceKind, mayMatchResource } from '#shared/admission/model/rules.ts'
+import { matchesNamespaceKind } from '#shared/admission/model/rules.ts'
 import {
   type NamespaceCondition,
   readSelector,
   toSelectorConditions,
 } from '#shared/admission/model/selectors.ts'
 import { toGoJson } from '#shared/apiserver/go/index.ts'
-import { at, listAt, type ResourceInfo, stringsOf, textAt } from '#shared/kube/index.ts'
+import { at, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import { hideSecretData } from '#shared/secrets/index.ts'
 import { describeSelector } from '../coverage.ts'
-import { createField } from '../match.ts'
+import { createField, matchesClusterKinds } from '../match.ts'
 import { toParameterValues } from '../parameterValues.ts'
 import type { CatalogBinding, CoverageOutcome } from '../types.ts'
 import { type EngineCluster, findWebhookProblem } from './problems.ts'
@@ -36,7 +36,7 @@ export function toCatalogBindings(
       ? { conditions: check.namespaces, isComplete: true }
       : getNamespaceConditions(cluster.state, policy, check)
   const outcomeOverride = getOutcomeOverride(policy, check, cluster, isComplete)
-  const parameters = at(constraint?.object, 'spec', 'parameters')
+  const parameters = hideSecretData(at(constraint?.object, 'spec', 'parameters'))
   const isClusterScoped =
     resources.length > 0 &&
     resources.every(item => !matchesNamespaceKind(item) && !canBeNamespaced(item, cluster))
@@ -52,12 +52,12 @@ export function toCatalogBindings(
     namespaces: isClusterScoped
       ? null
       : [...conditions, ...(isNative ? [] : getWebhookConditions(policy, check, cluster))],
-    hasClusterKinds: resources.some(item => canBeClusterScoped(item, cluster)),
+    hasClusterKinds: policy.ref.namespace === '' && matchesClusterKinds(resources, cluster.servedApis),
     isBackgroundOnly: check.webhook === null && rule.type !== 'validate',
     restrictions: describeMatchFilters(policy, check),
     ...(outcomeOverride && { outcomeOverride }),
     parameter: null,
-    ...(parameters !== undefined && { inlineValues: toParameterValues(hideSecretData(parameters)) }),
+    ...(parameters !== undefined && { inlineValues: toParameterValues(parameters) }),
     resourceRules: policy.checks.length > 1 ? resources : [],
     excludedRules: [],
     fields: [
@@ -80,16 +80,6 @@ function canBeNamespaced(
     return matching.length > 0 && matching.every(({ namespaced }) => !namespaced)
   }
   return scope !== 'Cluster' && !resources.every(isClusterScoped)
-}
-
-/** Namespaces do not count, because namespace conditions apply to them too. */
-function canBeClusterScoped(rule: EngineCheck['resources'][number], { servedApis }: EngineCluster): boolean {
-  const matches = ({ group, resource, namespaced }: ResourceInfo): boolean =>
-    !namespaced &&
-    resource !== 'namespaces' &&
-    exactOrWildcard(rule.apiGroups, group) &&
-    mayMatchResource([rule], resource, '')
-  return rule.scope !== 'Namespaced' && servedApis.resources.some(matches)
 }
 
 /** The engine sees only the namespaces that its webhooks select. */

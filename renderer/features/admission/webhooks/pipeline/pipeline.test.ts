@@ -3,14 +3,21 @@ import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { createCatalog, inNamespaces, matching } from '#test/support/admission/catalog.ts'
-import { binding, loadedList, namespace, policy, webhooks } from '#test/support/admission/cluster.ts'
+import {
+  binding,
+  forbiddenList,
+  loadedList,
+  namespace,
+  policy,
+  webhooks,
+} from '#test/support/admission/cluster.ts'
 import { createSources } from '#test/support/findings/builders.ts'
 import { pick, seededRandom } from '#test/support/random.ts'
 import { assessWebhook } from '../assessWebhook.ts'
 import { getConnection } from '../connection.ts'
 import { noFilter } from '../webhookFilter.ts'
 import { fitCards, itemHeights } from './fitCards.ts'
-import { buildPolicyStages } from './policyCards.ts'
+import { buildPolicyStage } from './policyCards.ts'
 import type { Card } from './types.ts'
 import { buildWebhookStage } from './webhookCards.ts'
 
@@ -43,6 +50,7 @@ function buildCards(
   const stage = buildWebhookStage('validating', {
     all: matching.map(({ entry }) => entry),
     matching,
+    sources: [],
     policies: [],
     hasMetrics,
   })
@@ -134,21 +142,61 @@ it.each([
   ).toEqual([[broken, tones]])
 })
 
-it.each([
-  [{}, ['Pod Security', 'deletes', 'prod-pods']],
-  [{ operation: 'CREATE', resource: 'pods' }, ['Pod Security', 'prod-pods']],
-  [{ operation: 'CREATE', resource: 'pods', namespace: 'ci' }, ['Pod Security']],
-  [{ operation: 'DELETE', namespace: 'shop' }, ['deletes']],
-  [{ resource: 'deployments.apps' }, []],
-])('shows the policies on the path of %o', (request, titles) => {
-  const catalog = createCatalog([
+describe('policy cards', () => {
+  const only = (resource: string) => ({ matchResources: Object(matching(resource)).matchConstraints })
+  const objects = [
     namespace('ci', { 'pod-security.kubernetes.io/enforce': 'baseline' }),
     namespace('shop', { tier: 'prod', 'pod-security.kubernetes.io/enforce': 'restricted' }),
     ...[policy('prod-pods'), binding('a', 'prod-pods', inNamespaces({ tier: 'prod' })), policy('unbound')],
     ...[policy('deletes', matching('configmaps', 'DELETE')), binding('b', 'deletes')],
-  ])
-  const { validating } = buildPolicyStages('c', catalog, { ...noFilter, ...request })
-  expect(validating.cards.map(({ title }) => title)).toEqual(titles)
+    ...[
+      policy('mixed', matching('configmaps clusterroles')),
+      binding('c', 'mixed', { validationActions: ['Warn'] }),
+    ],
+    binding('d', 'mixed', only('clusterroles')),
+  ]
+  const build = (request: object, isClusterScoped?: boolean, overrides = {}) =>
+    buildPolicyStage('validating', {
+      context: 'c',
+      catalog: createCatalog(objects, overrides),
+      hasError: false,
+      request: { ...noFilter, ...request },
+      isClusterScoped,
+    })
+
+  it.each([
+    [
+      {},
+      undefined,
+      [
+        'Pod Security: Deny in 2',
+        'deletes: Deny in 2',
+        'mixed: Deny (cluster-scoped), Warn in 2',
+        'prod-pods: Deny in 1',
+      ],
+    ],
+    [{ operation: 'CREATE', resource: 'pods' }, false, ['Pod Security: Deny in 2', 'prod-pods: Deny in 1']],
+    [{ operation: 'CREATE', resource: 'pods', namespace: 'ci' }, false, ['Pod Security: Deny in 1']],
+    [{ operation: 'DELETE', namespace: 'shop' }, undefined, ['deletes: Deny in 1']],
+    [{ resource: 'deployments.apps' }, false, ['Pod Security: Warn in 2']],
+    [{ operation: 'CREATE', resource: 'configmaps' }, false, ['mixed: Warn in 2']],
+    [{ resource: 'clusterroles.rbac.authorization.k8s.io' }, true, ['mixed: Deny (cluster-scoped)']],
+  ])('shows the actions on the path of %o', (request, isClusterScoped, cards) => {
+    expect(build(request, isClusterScoped).cards.map(({ title, status }) => `${title}: ${status}`)).toEqual(
+      cards,
+    )
+  })
+
+  it.each(['Namespace', 'ValidatingAdmissionPolicy'])('says Unknown if %s is forbidden', kind => {
+    expect(build({}, undefined, { [kind]: forbiddenList }).footer).toMatch(/^Unknown/)
+  })
+})
+
+it('does not say that a stage has no webhooks if they could not be listed', () => {
+  const sources = [{ kind: 'MutatingWebhookConfiguration', state: 'unreadable' } as const]
+  const inputs = { all: [], matching: [], sources, policies: [], hasMetrics: true }
+  expect(buildWebhookStage('mutating', inputs).footer).toMatch(/^Unknown/)
+  expect(buildWebhookStage('validating', inputs).footer).toBe('')
 })
 
 it('keeps the order, never folds a failure or the selection, and fits if those can', () => {

@@ -1,84 +1,98 @@
 import { urlFor } from '#renderer/routing/index.ts'
 import { describeResources } from '#shared/admission/model/format.ts'
-import type { PolicyFlavor } from '#shared/admission/model/policies.ts'
-import { type ContextId, isLoading } from '#shared/kube/index.ts'
-import { type CatalogPolicy, type PolicyCatalog, podSecurityKind } from '#shared/policy/catalog/types.ts'
+import { type PolicyFlavor, policyKind } from '#shared/admission/model/policies.ts'
+import type { Rule } from '#shared/admission/model/rules.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
+import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { describeEnforcement } from '../../detail/EnforcementBar.tsx'
 import { buildPolicyListings, getReach, type PolicyListing } from '../../policies/policyListings.ts'
 import { hasRequest, matchesRequest, type RequestFilter } from '../webhookFilter.ts'
+import { describeIncomplete, unknownFooter } from './incomplete.ts'
 import type { Card, Stage } from './types.ts'
 
 /** With more policies than this, only those with problems keep a card of their own. */
 const maxActiveCards = 12
 
+export interface PolicyStageInputs {
+  readonly context: ContextId
+  /** Null while it loads, or if it failed to. */
+  readonly catalog: PolicyCatalog | null
+  readonly hasError: boolean
+  readonly request: RequestFilter
+  /** Undefined unless the request names a served resource. */
+  readonly isClusterScoped: boolean | undefined
+}
+
 /** The policies that the API server evaluates itself. Those of Kyverno and Gatekeeper run in their webhooks. */
-export function buildPolicyStages(
-  context: ContextId,
-  catalog: PolicyCatalog | null,
-  request: RequestFilter,
-): Readonly<Record<PolicyFlavor, Stage>> {
-  const selected = request.namespace === '' ? [] : [request.namespace]
-  const listings =
-    catalog === null
-      ? []
-      : buildPolicyListings({ ...catalog, policies: getNativePolicies(catalog) }, selected)
-  const isPending = catalog === null || isLoading(catalog.sources)
-  const isIncomplete = catalog?.sources.some(
-    ({ kind, state }) => state === 'unreadable' && kind.includes('AdmissionPolicy'),
+export function buildPolicyStage(flavor: PolicyFlavor, inputs: PolicyStageInputs): Stage {
+  const { context, catalog, request, hasError } = inputs
+  const title = flavor === 'mutating' ? 'Mutating policies' : 'Validating policies'
+  if (catalog === null) return { title, cards: [], footer: hasError ? unknownFooter : 'Loading…' }
+  const native = catalog.policies.filter(
+    ({ webhooks, aliases }) => webhooks === undefined || aliases !== undefined,
   )
-  const toStage = (flavor: PolicyFlavor, title: string): Stage => {
-    const members = listings.filter(({ policy }) => isMutating(policy) === (flavor === 'mutating'))
-    const shown = members.filter(listing => !listing.isUnused && isOnPath(listing, request))
-    const hiddenCount = members.length - shown.length
-    const hidden = hasRequest(request)
-      ? `${hiddenCount} not matched`
-      : `${pluralize(hiddenCount, 'policy applies', 'policies apply')} nowhere`
-    return {
-      title,
-      cards: shown
-        .sort(compareListings)
-        .map(listing => toCard(context, listing, shown.length > maxActiveCards)),
-      footer: isPending
-        ? 'Loading…'
-        : isIncomplete
-          ? 'Unknown: some could not be listed'
-          : hiddenCount > 0
-            ? hidden
-            : '',
-    }
-  }
+  const members = mergePodSecurity(native.filter(policy => isMutating(policy) === (flavor === 'mutating')))
+  const policies = hasRequest(request) ? members.flatMap(policy => narrowToRequest(policy, inputs)) : members
+  const shown = buildPolicyListings(
+    { ...catalog, policies },
+    request.namespace ? [request.namespace] : [],
+  ).filter(({ isUnused }) => !isUnused)
+  const hiddenCount = members.length - shown.length
+  const hidden = hasRequest(request)
+    ? `${hiddenCount} not matched`
+    : `${pluralize(hiddenCount, 'policy applies', 'policies apply')} nowhere`
+  // Pod Security is configured by the labels of namespaces.
+  const sources = catalog.sources.filter(
+    ({ kind }) => kind.startsWith(policyKind(flavor)) || (flavor === 'validating' && kind === 'Namespace'),
+  )
   return {
-    mutating: toStage('mutating', 'Mutating policies'),
-    validating: toStage('validating', 'Validating policies'),
+    title,
+    cards: shown
+      .sort(compareListings)
+      .map(listing => toCard(context, listing, shown.length > maxActiveCards)),
+    footer: describeIncomplete(sources) ?? (hiddenCount > 0 ? hidden : ''),
   }
 }
 
-function getNativePolicies({ policies }: PolicyCatalog): readonly CatalogPolicy[] {
-  return mergePodSecurity(
-    policies.filter(({ webhooks, aliases }) => webhooks === undefined || aliases !== undefined),
-  )
-}
+/** What Pod Security enforces, and the workloads whose Pod templates it also warns about and audits. */
+const podResources = ['pods', 'pods/ephemeralcontainers']
+const workloadResources = [
+  'deployments',
+  'statefulsets',
+  'daemonsets',
+  'replicasets',
+  'jobs',
+  'cronjobs',
+  'replicationcontrollers',
+  'podtemplates',
+]
 
 /** One card for all levels. It links to the first. */
 function mergePodSecurity(policies: readonly CatalogPolicy[]): readonly CatalogPolicy[] {
   const levels = policies.filter(({ kind }) => kind === podSecurityKind)
-  const bindings = levels.flatMap(level => level.bindings)
-  return [
-    ...levels.slice(0, 1).map(first => ({ ...first, name: '', bindings })),
-    ...policies.filter(policy => !levels.includes(policy)),
-  ]
+  const merged = levels.slice(0, 1).map((first): CatalogPolicy => {
+    const toRules = (resources: readonly string[]): readonly Rule[] =>
+      first.resourceRules.map(rule => ({ ...rule, apiGroups: ['', 'apps', 'batch'], resources }))
+    const bindings = levels
+      .flatMap(level => level.bindings)
+      .map(binding =>
+        binding.actions.includes('Deny') ? { ...binding, resourceRules: toRules(podResources) } : binding,
+      )
+    return { ...first, name: '', bindings, resourceRules: toRules([...podResources, ...workloadResources]) }
+  })
+  return [...merged, ...policies.filter(policy => !levels.includes(policy))]
 }
 
-function isOnPath({ policy, enforcement }: PolicyListing, request: RequestFilter): boolean {
-  if (!hasRequest(request)) return true
-  if (request.namespace !== '' && enforcement.segments.length === 0) return false
+/** The policy with only the bindings that match the request, or nothing if none does. */
+function narrowToRequest(
+  policy: CatalogPolicy,
+  { request, isClusterScoped }: PolicyStageInputs,
+): readonly CatalogPolicy[] {
   // The API server never calls a mutating policy for DELETE.
-  if (request.operation === 'DELETE' && isMutating(policy)) return false
-  const matches = ({
-    resourceRules,
-    excludedRules,
-  }: Pick<CatalogPolicy, 'resourceRules' | 'excludedRules'>): boolean => {
+  if (request.operation === 'DELETE' && isMutating(policy)) return []
+  const matches = ({ resourceRules, excludedRules }: CatalogPolicy | CatalogBinding): boolean => {
     const exclusions = excludedRules.filter(
       ({ resourceNames, apiVersions, scope }) =>
         resourceNames.length === 0 && apiVersions.includes('*') && scope === '*',
@@ -87,7 +101,14 @@ function isOnPath({ policy, enforcement }: PolicyListing, request: RequestFilter
       request.operation !== '' && request.resource !== '' && matchesRequest(exclusions, request)
     return !isExcluded && (resourceRules.length === 0 || matchesRequest(resourceRules, request))
   }
-  return policy.resourceRules.length > 0 && matches(policy) && policy.bindings.some(matches)
+  if (policy.resourceRules.length === 0 || !matches(policy)) return []
+  const isNamespaced = isClusterScoped === false || request.namespace !== ''
+  const bindings = policy.bindings.filter(matches).flatMap(binding => {
+    if (isClusterScoped) return binding.hasClusterKinds ? [{ ...binding, namespaces: null }] : []
+    if (!isNamespaced) return [binding]
+    return binding.namespaces === null ? [] : [{ ...binding, hasClusterKinds: false }]
+  })
+  return bindings.length > 0 || policy.fallbackOutcome?.state === 'unknown' ? [{ ...policy, bindings }] : []
 }
 
 const isMutating = ({ kind }: CatalogPolicy): boolean => kind.includes('Mutating')
@@ -106,7 +127,7 @@ function toCard(context: ContextId, listing: PolicyListing, isCrowded: boolean):
   return {
     id: key,
     title: shortName,
-    scope: describeResources(policy.resourceRules),
+    scope: policy.kind === podSecurityKind ? 'pods' : describeResources(policy.resourceRules),
     tone: problem?.tone,
     status,
     shortStatus:

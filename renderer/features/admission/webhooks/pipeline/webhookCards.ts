@@ -2,6 +2,7 @@ import type { CallsPerMinute } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { describeResources } from '#shared/admission/model/format.ts'
 import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
+import type { SourceLoadState } from '#shared/kube/index.ts'
 import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import {
@@ -10,6 +11,7 @@ import {
   describeNamespaces,
   getConfigurationKey,
 } from '../assessWebhook.ts'
+import { describeIncomplete } from './incomplete.ts'
 import { findProduct } from './products.ts'
 import type { Card, Stage } from './types.ts'
 
@@ -19,6 +21,7 @@ export interface WebhookCardInputs {
   /** The webhooks that match the selected request, in call order. */
   readonly matching: readonly Assessment[]
   readonly policies: readonly CatalogPolicy[]
+  readonly sources: readonly SourceLoadState[]
   /** Without metrics, nothing is known about calls. */
   readonly hasMetrics: boolean
 }
@@ -39,6 +42,7 @@ export function buildWebhookStage(phase: WebhookPhase, inputs: WebhookCardInputs
     return worst ? [{ id, title: titles[index] ?? '', members, worst }] : []
   })
   if (phase === 'validating') groups.sort((a, b) => compareAssessments(a.worst, b.worst))
+  const sources = inputs.sources.filter(({ kind }) => kind.toLowerCase().startsWith(phase))
   const skippedCount = configurations.size - groups.length
   return {
     title: phase === 'mutating' ? 'Mutating webhooks' : 'Validating webhooks',
@@ -57,7 +61,7 @@ export function buildWebhookStage(phase: WebhookPhase, inputs: WebhookCardInputs
       history: sumHistories(members),
       target: { type: 'webhook', id: worst.entry.id },
     })),
-    footer: skippedCount > 0 ? `${skippedCount} not called` : '',
+    footer: describeIncomplete(sources) ?? (skippedCount > 0 ? `${skippedCount} not called` : ''),
   }
 }
 

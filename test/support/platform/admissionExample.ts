@@ -198,7 +198,7 @@ const slowCallMs = 2600
  * `secrets-injector` is slow.
  * @returns a function that removes the policies and webhooks again
  */
-export async function installAdmissionScene(platform: Platform): Promise<() => Promise<void>> {
+export async function installAdmissionExample(platform: Platform): Promise<() => Promise<void>> {
   const { api, backends } = platform
   backends.webhooks.set('/slow', () => sleep(slowCallMs, {}))
   await installObjects(platform, [...applications, ...library, ...webhooks])
@@ -216,8 +216,8 @@ export async function installAdmissionScene(platform: Platform): Promise<() => P
   }
 }
 
-/** Sends dry runs that reach the scene's webhooks, so that the API server has metrics for them. */
-export async function callSceneWebhooks({ api }: Platform): Promise<void> {
+/** Sends dry runs that reach the example's webhooks, so that the API server has metrics for them. */
+export async function callExampleWebhooks({ api }: Platform): Promise<void> {
   const ingress = object('networking.k8s.io/v1', 'Ingress', 'catalog/probe', {
     spec: { defaultBackend: { service: { name: 'web', port: { number: 80 } } } },
   })

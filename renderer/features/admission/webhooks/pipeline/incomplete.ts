@@ -1,0 +1,9 @@
+import type { SourceLoadState } from '#shared/kube/index.ts'
+
+export const unknownFooter = 'Unknown: not all could be listed'
+
+/** The footer of a stage that may lack cards. Undefined if its kinds are fully loaded. */
+export function describeIncomplete(sources: readonly SourceLoadState[]): string | undefined {
+  if (sources.some(({ state }) => state === 'unreadable')) return unknownFooter
+  return sources.some(({ state }) => state === 'loading') ? 'Loading…' : undefined
+}
