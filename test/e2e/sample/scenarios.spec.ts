@@ -10,16 +10,6 @@ const steps = (page: Page): Locator => view(page).getByRole('region', { name: 'S
 const verdict = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
 const selectedStep = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
 
-/** Waits for the element, then presses Tab until it has the focus. */
-async function tabTo(page: Page, target: Locator): Promise<void> {
-  await expect(target).toBeVisible()
-  for (let presses = 0; presses < 80; presses++) {
-    if (await target.evaluate(element => element === document.activeElement)) return
-    await page.keyboard.press('Tab')
-  }
-  throw new Error(`Tab does not reach ${target}`)
-}
-
 /** Opens Trace from the palette and pastes a manifest. */
 async function traceManifest(page: Page, text: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
@@ -35,7 +25,7 @@ async function traceManifest(page: Page, text: string): Promise<void> {
 
 async function dryRun(page: Page): Promise<void> {
   await view(page).getByRole('button', { name: 'Dry run', exact: true }).press('Enter')
-  await expect(verdict(page)).toContainText(/Dry run: /)
+  await expect(verdict(page)).toContainText(/Dry run( of the \w+)?: /)
 }
 
 /** Moves to a step with the Home and J keys. */
@@ -66,16 +56,14 @@ test('diagnoses Pods blocked by an unavailable webhook with failurePolicy Fail',
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
   await page.keyboard.press('a')
-  await tabTo(page, view(page).getByRole('button', { name: /Operation$/ }))
-  await page.keyboard.press('Enter')
-  await expect(page.getByRole('option', { name: 'create' })).toBeVisible()
-  await page.keyboard.type('create')
-  await page.keyboard.press('Enter')
+  await expect(view(page).getByRole('button', { name: /Operation$/ })).toContainText('create')
   await expect(
     steps(page).getByRole('button', { name: /^signatures\.images.*: (denied|may deny)/ }),
   ).toBeVisible()
   await dryRun(page)
-  await expect(verdict(page)).toContainText('Dry run: denied (500')
+  await expect(verdict(page)).toContainText(
+    /Dry run of the ReplicaSet: allowed.*Dry run of the Pod, sent as .*: denied \(500/,
+  )
   await selectStep(page, /signatures\.images/)
   await expect(selectedStep(page)).toContainText('no endpoints available for service "image-verifier"')
   await expectAccessible(page)

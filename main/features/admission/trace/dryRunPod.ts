@@ -22,7 +22,7 @@ const inconclusivePattern =
 
 /**
  * Confirms the predicted trace of a workload's Pod with a dry run as the controller, or as the user if the user
- * may not impersonate the controller. Keeps the prediction if neither is possible.
+ * may not impersonate the controller or its role is missing. Keeps the prediction if neither is possible.
  */
 export async function dryRunPod(
   api: ApiClient,
@@ -39,9 +39,10 @@ export async function dryRunPod(
   }
   const controller = request.user.username
   try {
-    const asController = await dryRun(api, request, { username: controller, groups: [] }, signal).catch(
+    const impersonated = await dryRun(api, request, { username: controller, groups: [] }, signal).catch(
       error => (isAppError(error) && isImpersonationForbidden(error.body) ? null : Promise.reject(error)),
     )
+    const asController = impersonated?.message.includes('cannot create resource "pods"') ? null : impersonated
     const response = asController ?? (await dryRun(api, request, workload.user, signal))
     if (inconclusivePattern.test(response.message)) return markUnconfirmed(response.message)
     if (asController !== null) return mergeDryRun(predicted, response)

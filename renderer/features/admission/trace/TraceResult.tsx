@@ -83,7 +83,12 @@ export function TraceResult({
           data-outdated={invalidView !== null}
           aria-busy={state.isOutdated && invalidView === null}
         >
-          <VerdictBanner verdict={verdict} request={request} links={links} />
+          <VerdictBanner
+            verdict={verdict}
+            request={request}
+            links={links}
+            dryRunLabel={isPodFirst ? `Dry run of the ${model.kind}` : undefined}
+          />
           {trace.pods !== undefined && <WorkloadTabs model={model} trace={trace} podTrace={trace.pods} />}
           <StageDiagram stages={model.stages} selected={model.stage} onSelect={model.selectStage} />
         </div>

@@ -21,13 +21,15 @@ interface VerdictBannerProps {
   readonly verdict: Verdict
   readonly request: RequestState
   readonly links: StepUrlOptions
+  /** Names the object of the dry run, if the page is about another one. */
+  readonly dryRunLabel?: string | undefined
 }
 
 const maxDependencies = 3
 const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 
 /** The verdict, its cause, and anything that makes it less certain. */
-export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
+export function VerdictBanner({ verdict, request, links, dryRunLabel }: VerdictBannerProps) {
   const { cause, dependencies, source: sourceTrace } = verdict
   const caveats = getCaveats(request, sourceTrace)
   const isUncertain = caveats.length + sourceTrace.gaps.length > 0
@@ -68,7 +70,9 @@ export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
       {result === null && assumption !== 'unknown' && (
         <p className="note-text">{`Assumes that webhooks ${assumption} the request.`}</p>
       )}
-      {result !== null && <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict)}</p>}
+      {result !== null && (
+        <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict, dryRunLabel)}</p>
+      )}
       {result === null && isAdmissionHidden && (
         <p className="note-text">
           You cannot read all policies and webhooks. Run a dry run to see the API server’s response.

@@ -150,12 +150,13 @@ function dedupeSteps(steps: readonly TraceStep[]): readonly TraceStep[] {
 export function formatDryRunResult(
   response: Pick<DryRunCheckResult, 'allowed' | 'code' | 'reason' | 'differences'>,
   predicted: Trace['verdict'] | undefined,
+  label = 'Dry run',
 ): string {
   const { allowed, differences } = response
   const result = allowed ? 'allowed' : `denied (${formatHttpStatus(response)})`
   if (differences.length > 0)
-    return `Dry run: ${result}, with ${pluralize(differences.length, 'difference')} from the prediction.`
+    return `${label}: ${result}, with ${pluralize(differences.length, 'difference')} from the prediction.`
   return predicted === (allowed ? 'allowed' : 'denied')
-    ? `Dry run: ${result}, as predicted.`
-    : `Dry run: ${result}.`
+    ? `${label}: ${result}, as predicted.`
+    : `${label}: ${result}.`
 }
