@@ -123,11 +123,13 @@ function compareListings(a: PolicyListing, b: PolicyListing): number {
 function toCard(context: ContextId, listing: PolicyListing, isCrowded: boolean): Card {
   const healthyWeight = isCrowded && listing.policy.kind !== podSecurityKind ? 'quiet' : 'active'
   const { key, shortName, policy, constraint, enforcement, problem } = listing
+  const resources = policy.kind === podSecurityKind ? 'pods' : describeResources(policy.resourceRules)
+  const count = enforcement.segments.reduce((sum, { namespaces }) => sum + namespaces.length, 0)
   const status = problem?.label ?? describeEnforcement(enforcement)
   return {
     id: key,
     title: shortName,
-    scope: policy.kind === podSecurityKind ? 'pods' : describeResources(policy.resourceRules),
+    scope: count === 0 ? resources : `${resources} · ${pluralize(count, 'namespace')}`,
     tone: problem?.tone,
     status,
     shortStatus:
