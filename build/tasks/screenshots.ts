@@ -1,8 +1,12 @@
-// Takes the screenshots in docs/screenshots from the sample cluster.
+// Takes the screenshots in docs/screenshots from the sample cluster, and from two snapshots for Drift.
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { chromium, type Page } from '@playwright/test'
-import { startApp } from '#test/e2e/app.ts'
-import { goTo } from '#test/e2e/navigation.ts'
+import { type AppOptions, startApp } from '#test/e2e/app.ts'
+import { writeExampleClusters } from '#test/e2e/exampleClusters.ts'
+import { goTo, runCommand } from '#test/e2e/navigation.ts'
+import { dialogForecast } from '#test/e2e/review.ts'
 import { catalogPodManifest } from '#test/e2e/traceExamples.ts'
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
@@ -39,6 +43,7 @@ const screenshots: readonly Screenshot[] = [
   { name: 'access', path: 'access?verb=get&resource=configmaps&namespace=shop' },
   { name: 'network', path: 'network?from=shop/Deployment/catalog&to=shop/StatefulSet/search' },
   { name: 'edit', path: 'o/apps/v1/deployments/shop/web/yaml', prepare: editReplicas },
+  { name: 'review', path: 'o/core/v1/services/platform/policy-guard/summary', prepare: reviewSelectorTypo },
 ]
 
 async function editReplicas(page: Page): Promise<void> {
@@ -54,22 +59,69 @@ async function editReplicas(page: Page): Promise<void> {
   await view.getByRole('button', { name: /^Dry run/ }).click()
 }
 
-const browserError = await ensureBrowser()
-if (browserError !== null) throw new Error(browserError)
-await bundleIfStale()
-const browser = await chromium.launch(launchOptions)
-const app = await startApp()
-try {
-  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme: 'light' })
-  await page.goto(app.url)
+async function reviewSelectorTypo(page: Page): Promise<void> {
+  const view = page.locator('[data-view-active]')
+  await view.getByRole('button', { name: 'Edit', exact: true }).click()
+  const editor = view.getByRole('textbox', { name: 'Manifest' })
+  await editor.locator('.cm-line', { hasText: 'selector:' }).locator('+ .cm-line').click()
+  await page.keyboard.press('End')
+  await page.keyboard.type('-typo')
+  await page.keyboard.press('ControlOrMeta+s')
+  await dialogForecast(page).getByRole('list', { name: 'From cause to effect' }).first().waitFor()
+}
+
+async function capture(page: Page, name: string): Promise<void> {
+  await page.waitForTimeout(2000)
+  await page.screenshot({ path: join(root, 'docs/screenshots', `${name}.png`) })
+}
+
+async function captureSample(page: Page): Promise<void> {
   for (const { name, path, prepare } of screenshots) {
     await goTo(page, path)
     await page.waitForTimeout(2000)
     await prepare?.(page)
-    await page.waitForTimeout(2000)
-    await page.screenshot({ path: join(root, 'docs/screenshots', `${name}.png`) })
+    await capture(page, name)
   }
+}
+
+async function captureClusters(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Open shop' }).waitFor()
+  await capture(page, 'clusters')
+  await page.getByRole('button', { name: 'Open shop' }).click()
+  const tiles = page.getByRole('navigation', { name: 'Contexts' })
+  await tiles.getByRole('button', { name: /^production/ }).waitFor()
+  await tiles.getByRole('button', { name: /^staging/ }).click()
+  await page.getByRole('heading', { name: 'Overview of staging' }).waitFor()
+  await runCommand(page, 'drift')
+  const grid = page.getByRole('grid', { name: 'Drift' })
+  await grid
+    .getByRole('row', { name: /replica-limit/ })
+    .getByRole('gridcell')
+    .click()
+  await capture(page, 'drift')
+}
+
+async function withApp(options: AppOptions, run: (page: Page) => Promise<void>): Promise<void> {
+  const app = await startApp(options)
+  try {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, colorScheme: 'light' })
+    await page.goto(app.url)
+    await run(page)
+    await page.close()
+  } finally {
+    await app.stop()
+  }
+}
+
+const browserError = await ensureBrowser()
+if (browserError !== null) throw new Error(browserError)
+await bundleIfStale()
+const browser = await chromium.launch(launchOptions)
+const home = await mkdtemp(join(tmpdir(), 'gatehouse-'))
+try {
+  await withApp({}, captureSample)
+  await withApp(await writeExampleClusters(home), captureClusters)
 } finally {
   await browser.close()
-  await app.stop()
+  await rm(home, { recursive: true, force: true })
 }
