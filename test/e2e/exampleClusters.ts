@@ -2,7 +2,6 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
-import type { Settings } from '#shared/ipc/index.ts'
 import { isolatedEnv } from '../support/cli.ts'
 import type { AppOptions } from './app.ts'
 
@@ -55,7 +54,7 @@ const kubeconfigJson = JSON.stringify({
 /** Fills a home folder with a kubeconfig and the group `shop`, whose two snapshots differ. */
 export async function writeExampleClusters(home: string): Promise<AppOptions> {
   const folder = settingsFolder(isolatedEnv(home), process.platform)
-  const settings: Partial<Settings> = {
+  const settings = {
     snapshots: [
       { id: 'snapshot-s', paths: [join(home, 'staging')], assumeComplete: true },
       { id: 'snapshot-p', paths: [join(home, 'production')], assumeComplete: true },
