@@ -40,6 +40,8 @@ export interface HelmRevisions {
   readonly revisions: readonly HelmRevision[]
   /** Why revisions may be missing from the result. */
   readonly gap: AppErrorBody | null
+  /** Namespaces whose revisions are complete despite `gap`. */
+  readonly readIn?: readonly string[]
   readonly isStale: boolean
 }
 

@@ -53,7 +53,13 @@ export type * from './report.ts'
 export type { Discovery, DiscoveryFailure, KindSchema, NamespaceList } from './resources.ts'
 export type * from './rollout.ts'
 export type * from './search.ts'
-export { affectsNamespace, findProblemsForObject, selectByNamespaces, selectGaps } from './selectProblems.ts'
+export {
+  affectsNamespace,
+  findProblemsForObject,
+  selectByNamespaces,
+  selectGaps,
+  selectWithClusterScope,
+} from './selectProblems.ts'
 export type * from './settings.ts'
 export { maxUsedNamespaces, settingsSchema } from './settings.ts'
 export type { OutputPart, RunningSignIn } from './signIns.ts'

@@ -27,6 +27,15 @@ export function selectByNamespaces<Problem extends ClusterProblem>(
   return problems.filter(problem => namespaces.some(name => affectsNamespace(problem, name)))
 }
 
+/** Like `selectByNamespaces`, but keeps the problems that belong to no namespace, such as those of a node. */
+export function selectWithClusterScope<Problem extends ClusterProblem>(
+  problems: readonly Problem[],
+  namespaces: readonly string[],
+): readonly Problem[] {
+  const selected = new Set(selectByNamespaces(problems, namespaces))
+  return problems.filter(problem => selected.has(problem) || !problem.namespaces?.some(name => name !== ''))
+}
+
 /** The unreadable kinds, without those that were read in all of the namespaces. Empty `namespaces` means all. */
 export function selectGaps(
   { unreadable }: Pick<ClusterProblems, 'unreadable'>,

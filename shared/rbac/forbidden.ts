@@ -1,5 +1,7 @@
 /** Turns the API server's Forbidden errors into the permissions that the user can ask for. */
 
+import type { SourceLoadState } from '#shared/kube/index.ts'
+
 export interface Permission {
   readonly verb: string
   /** Includes any subresource, as in `pods/log`. A non-resource URL starts with a slash. */
@@ -37,6 +39,14 @@ function formatLine({ verb, resource, group, namespace }: Permission, resources:
 /** The permissions that these errors lack. Other errors are ignored. */
 export function listMissingPermissions(messages: readonly string[]): readonly string[] {
   return formatPermissions(messages.flatMap(message => parseForbidden(message) ?? []))
+}
+
+/** The permissions that would make every unreadable source readable. Empty if one failed for another reason. */
+export function listSourcePermissions(sources: readonly SourceLoadState[]): readonly string[] {
+  const messages = sources
+    .filter(({ state }) => state === 'unreadable')
+    .map(({ error }) => error?.message ?? '')
+  return messages.every(message => parseForbidden(message) !== null) ? listMissingPermissions(messages) : []
 }
 
 /** The whole error, up to its scope. An authorizer can append its reason. */

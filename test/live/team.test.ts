@@ -1,6 +1,6 @@
 /** The CLI and the engine for a developer with `edit` in two namespaces. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { type Cluster, startCluster } from '../cluster/harness/index.ts'
+import { type Cluster, startCluster, startProxy } from '../cluster/harness/index.ts'
 import { installTeam } from '../support/team.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { startGatehouse } from './runningApp.ts'
@@ -51,12 +51,20 @@ it('remembers the namespaces of problems, and folds the missing permissions into
   })
 })
 
+it('reports a namespace whose Pods fail to load, although those of another namespace load', async () => {
+  await using proxy = await startProxy(cluster)
+  await proxy.addFault({ action: 'status', status: 500, match: { path: '/namespaces/payments/pods' } })
+  const args = ['problems', '-n', 'payments', '--kubeconfig', proxy.userKubeconfig('team')]
+  const { stderr } = await runCli(args, { home: cluster.dir })
+  expect(stderr).toMatch(/^incomplete: .*\b(?:500|pods)\b/im)
+})
+
 it('completes the plan of a change only if unreadable objects cannot affect it', async () => {
   const plan = async (manifest: string): Promise<unknown> =>
     (await gatehouse('plan --force-conflicts -f -', manifest)).code
   expect(await plan(await editDeployment('shop', 'storefront'))).toBe(0)
-  expect(await plan('{apiVersion: v1, kind: Secret, metadata: {name: new, namespace: shop}}')).toBe(0)
-  // An unreadable policy denies these Pods, and could read this ConfigMap.
+  // An unreadable policy denies these Pods, and could read this Secret or ConfigMap.
+  expect(await plan('{apiVersion: v1, kind: Secret, metadata: {name: new, namespace: shop}}')).toBe(3)
   expect(await plan(await editDeployment('shop', 'storefront', ':1.0', ':latest'))).toBe(3)
   expect(await plan('{apiVersion: v1, kind: ConfigMap, metadata: {name: new, namespace: shop}}')).toBe(3)
 })

@@ -95,7 +95,16 @@ function toResult<Value>(
   const unreadable = status.unreadable.filter(
     ({ kind, error }) => error.kind !== 'denied' || !unneededKinds?.has(kind),
   )
-  return { ...(value as Value), complete: true, gaps: listGaps({ ...status, unreadable }, value.gaps) }
+  // A policy can use an object of any kind as its parameter.
+  const skipped = unreadable.length < status.unreadable.length && {
+    notPredicted: [...(value.notPredicted ?? []), 'policies that you cannot read'],
+  }
+  return {
+    ...(value as Value),
+    ...skipped,
+    complete: true,
+    gaps: listGaps({ ...status, unreadable }, value.gaps),
+  }
 }
 
 /** A user with one namespace, or a small snapshot, lacks a dozen kinds for one reason. */

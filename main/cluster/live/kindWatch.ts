@@ -111,10 +111,15 @@ export class KindWatch<Summary> {
     if (this.#primary === null)
       return { ...base, ...missingKindState(this.#options.api.discovery.get(), this.#query.group) }
     const phase = this.#primary.watch.phase.get()
-    const isReadable = this.#namespaceWatches.some(({ watch }) => watch.isSynced)
-    if (phase.phase === 'denied' && isReadable) {
-      const namespaces = this.#namespaceWatches.map(({ namespace }) => namespace)
-      return { ...base, state: 'live', error: phase.error, namespaces }
+    const parts = this.#namespaceWatches.map(({ namespace, watch }) => ({
+      namespace,
+      isSynced: watch.isSynced,
+      ...loadStateOf(watch.phase.get(), watch.isSynced),
+    }))
+    const read = parts.filter(({ isSynced, state }) => isSynced && state !== 'unreadable')
+    if (phase.phase === 'denied' && read.length > 0) {
+      const error = parts.find(({ state }) => state === 'unreadable')?.error ?? phase.error
+      return { ...base, state: 'live', error, namespaces: read.map(({ namespace }) => namespace) }
     }
     const { snapshotError } = this.#options.api.session.state.get()
     const loadState = loadStateOf(phase, this.#primary.watch.isSynced)

@@ -30,7 +30,7 @@ export {
 } from './graphResource.ts'
 export { IndexedGraph } from './indexedGraph.ts'
 export { LiveModel } from './liveModel.ts'
-export { combineLoadStatus, describeLoadGaps, toLoadStatus } from './loadStatus.ts'
+export { combineLoadStatus, describeLoadGaps, mergeUnreadable, toLoadStatus } from './loadStatus.ts'
 export { isRoute } from './networkSpec.ts'
 export { toPlaceholderName } from './overlayGraph.ts'
 export { toPodOutline } from './podOutline.ts'

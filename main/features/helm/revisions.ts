@@ -2,7 +2,7 @@
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { LiveView, Loader, type Sources } from '#main/cluster/live/index.ts'
-import { toLoadStatus } from '#main/cluster/model/index.ts'
+import { mergeUnreadable, toLoadStatus } from '#main/cluster/model/index.ts'
 import type {
   FailureReport,
   HelmDetails,
@@ -146,10 +146,12 @@ export function watchRevisions(options: HelmViewOptions, query: Query): StreamSo
   const { read } = createRevisionReader(options, view)
   return view.start((sources): HelmRevisions => {
     const { lists, revisions } = read(sources, query)
+    const [gap] = mergeUnreadable(lists.flatMap(list => toLoadStatus('HelmRelease', list).unreadable))
     return {
       isLoading: lists.some(({ state }) => state === 'loading'),
       revisions,
       gap: lists.map(getListError).find(error => error !== null) ?? null,
+      ...(gap?.readIn && { readIn: gap.readIn }),
       isStale: staleSinceOf(lists) !== null,
     }
   })

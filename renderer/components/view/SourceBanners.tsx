@@ -5,7 +5,7 @@ import { urlFor } from '#renderer/routing/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { SourceLoadState } from '#shared/kube/index.ts'
-import { listMissingPermissions, parseForbidden } from '#shared/rbac/forbidden.ts'
+import { listSourcePermissions } from '#shared/rbac/forbidden.ts'
 import type { ContextProps } from './props.ts'
 
 interface SourceBannersProps extends ContextProps {
@@ -68,12 +68,12 @@ export function SourceEmptyState({ sources, plural, emptyDetail, actions }: Sour
   const required = sources.filter(source => source.kind !== 'Namespace')
   if (required.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />
   const unreadable = required.filter(source => source.state === 'unreadable')
-  const messages = unreadable.map(source => source.error?.message ?? '')
-  if (unreadable.length > 0 && messages.every(message => parseForbidden(message) !== null))
+  const permissions = listSourcePermissions(unreadable)
+  if (permissions.length > 0)
     return (
       <ForbiddenState
         title={`No permission to view ${plural}`}
-        permissions={listMissingPermissions(messages)}
+        permissions={permissions}
         alternative={<DenialHint sources={unreadable} />}
       />
     )
@@ -81,7 +81,7 @@ export function SourceEmptyState({ sources, plural, emptyDetail, actions }: Sour
     const detail = unreadable.every(source => isNotInSnapshot(source.error))
       ? `The snapshot includes no ${plural}. The cluster may still have some.`
       : `The cluster may still have active ${plural}.`
-    const causes = [...new Set(messages)]
+    const causes = [...new Set(unreadable.map(source => source.error?.message ?? ''))]
     return <EmptyState tone="unknown" title={`Could not load ${plural}`} detail={detail} causes={causes} />
   }
   if (required.every(source => source.state === 'notServed')) {

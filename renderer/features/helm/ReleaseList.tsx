@@ -85,6 +85,8 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
   )
   if (value === null || (value.isLoading && allRows.length === 0))
     return <LoadingOrError noun="Helm releases" error={error} />
+  const isRead = namespaces.length > 0 && namespaces.every(name => value.readIn?.includes(name))
+  const gap = isRead ? null : value.gap
   const total = pluralize(allRows.length, value.gap === null ? 'release' : 'readable release')
   return (
     <div className="pane surface">
@@ -98,11 +100,11 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
             {rows.length === allRows.length ? total : `${rows.length} of ${total}`}
           </span>
         )}
-        {value.gap !== null && allRows.length > 0 && <CaveatChip caveats={[toListCaveat(value.gap)]} />}
+        {gap !== null && allRows.length > 0 && <CaveatChip caveats={[toListCaveat(gap)]} />}
       </div>
       <StaleBanner value={value} error={error} />
       {rows.length === 0 ? (
-        <NoRows value={value} hasFilter={filter !== ''} onClear={() => setFilter('')} />
+        <NoRows value={value} gap={gap} hasFilter={filter !== ''} onClear={() => setFilter('')} />
       ) : (
         <LocalTable
           label="Helm releases"
@@ -128,26 +130,24 @@ function toListCaveat(gap: AppErrorBody): Caveat {
 
 interface NoRowsProps {
   readonly value: HelmRevisions
+  /** Why releases in the selected namespaces may be missing. */
+  readonly gap: AppErrorBody | null
   readonly hasFilter: boolean
   readonly onClear: () => void
 }
 
-function NoRows({ value, hasFilter, onClear }: NoRowsProps): ReactNode {
-  if (value.revisions.length > 0)
-    return hasFilter ? (
-      <NoMatches title="No matching releases" onReset={onClear} />
-    ) : (
+function NoRows({ value, gap, hasFilter, onClear }: NoRowsProps): ReactNode {
+  const hasReleases = value.revisions.length > 0
+  if (hasReleases && hasFilter) return <NoMatches title="No matching releases" onReset={onClear} />
+  if (gap !== null)
+    return (
+      <EmptyState tone="unknown" title="Could not list all Helm releases" detail={describeListError(gap)} />
+    )
+  if (hasReleases || value.gap !== null)
+    return (
       <EmptyState
         title="No releases in the selected namespaces"
         detail="Select other namespaces in the top bar."
-      />
-    )
-  if (value.gap !== null)
-    return (
-      <EmptyState
-        tone="unknown"
-        title="Could not list all Helm releases"
-        detail={describeListError(value.gap)}
       />
     )
   return (

@@ -72,7 +72,12 @@ export function OverviewView({ context }: ContextProps): ReactNode {
         )}
         {showsResults && (
           <>
-            <ProblemsCard context={context} report={report} caveats={caveats} />
+            <ProblemsCard
+              context={context}
+              report={report}
+              isScoped={selected.length > 0}
+              caveats={caveats}
+            />
             <RisksCard context={context} state={risks} namespaces={selected} />
           </>
         )}

@@ -15,13 +15,15 @@ import { ViolationsRow } from './ViolationsRow.tsx'
 
 interface ProblemsCardProps extends ContextProps {
   readonly report: ClusterProblems | null
+  /** Whether the report leaves out some namespaces. */
+  readonly isScoped: boolean
   readonly caveats: readonly Caveat[]
 }
 
 const initialRowCount = 10
 
 /** Lists the cluster's problems by root cause, most severe first. */
-export function ProblemsCard({ context, report, caveats }: ProblemsCardProps): ReactNode {
+export function ProblemsCard({ context, report, isScoped, caveats }: ProblemsCardProps): ReactNode {
   const [showAll, setShowAll] = useState(false)
   const { problems = [], total = 0, riskCount = 0 } = report ?? {}
   const visible = showAll ? problems : problems.slice(0, initialRowCount)
@@ -37,7 +39,7 @@ export function ProblemsCard({ context, report, caveats }: ProblemsCardProps): R
       }
     >
       {total === 0 ? (
-        <NoProblems report={report} />
+        <NoProblems report={report} isScoped={isScoped} />
       ) : (
         <ol
           className="small"
@@ -81,13 +83,15 @@ function moveFocus(event: KeyboardEvent): void {
   row.querySelector('button')?.focus()
 }
 
-function NoProblems({ report }: { readonly report: ClusterProblems | null }): ReactNode {
+function NoProblems({ report, isScoped }: Pick<ProblemsCardProps, 'report' | 'isScoped'>): ReactNode {
   if (report === null || !report.complete) return <p className={styles.verdict}>Checking for problems…</p>
   const isFullyChecked = report.unreadable.length === 0 && report.staleSince === null
   return (
     <p className={styles.verdict} data-tone={isFullyChecked ? 'good' : 'unknown'}>
       <StatusIcon tone={isFullyChecked ? 'good' : 'unknown'} />
-      {isFullyChecked ? 'No problems found' : 'No problems in the objects that could be checked'}
+      {isFullyChecked
+        ? `No problems found${isScoped ? ' in the selected namespaces' : ''}`
+        : 'No problems in the objects that could be checked'}
     </p>
   )
 }

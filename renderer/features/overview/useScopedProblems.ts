@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
-import { type ClusterProblems, selectByNamespaces, selectGaps } from '#shared/ipc/index.ts'
+import { type ClusterProblems, selectGaps, selectWithClusterScope } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 interface ScopedProblems {
@@ -24,7 +24,7 @@ export function useScopedProblems(context: ContextId, namespaces: readonly strin
   const report = needsAll ? all.value : shared
   return useMemo(() => {
     if (report === null || namespaces.length === 0) return { report, hiddenCount: 0 }
-    const problems = selectByNamespaces(report.problems, namespaces)
+    const problems = selectWithClusterScope(report.problems, namespaces)
     const scoped = { problems: problems.slice(0, maxProblems), total: problems.length }
     return {
       report: { ...report, ...scoped, unreadable: selectGaps(report, namespaces) },

@@ -46,6 +46,22 @@ export function toUnescapedLine(original: string): string {
   return original.replace(tokenPattern, decode).replace(/\s+/g, ' ').trim()
 }
 
+/** How a line starts that was pasted after an error: with a shell prompt, a command or a manifest. */
+const unrelatedLineStarts = [
+  /(?:\S{0,128}[$#]|%)\s/,
+  /[➜❯λ]/,
+  /(?:\(\S{1,64}\) )?\[?[\w.-]{1,64}@[\w.-]{1,253}[: ](?:[~/]|[^\n]{0,256}[$%#>])/,
+  /(?:PS )?[A-Z]:\\/,
+  /(?:kubectl|helm|export) /,
+  /(?:apiVersion|kind|data|stringData):\s/,
+]
+const unrelatedLinePattern = new RegExp(`\n(?:${unrelatedLineStarts.map(({ source }) => source).join('|')})`)
+
+/** Removes the terminal text that follows an error, which can contain Secret values. */
+export function cutAtUnrelatedLine(original: string): string {
+  return original.split(unrelatedLinePattern, 1)[0] ?? ''
+}
+
 const errorWordPattern = /^(errors?|failed|forbidden|denied|invalid|unable|cannot|refused|exceeded)[:,.]?$/i
 
 /** Whether the text reads like an error message, not like a name, a selector or a command. */

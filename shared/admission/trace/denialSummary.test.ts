@@ -11,6 +11,34 @@ function summarize(text: string): DenialSummary {
 const prefix =
   'Error from server (Forbidden): error when creating "/home/ada/web.yaml": pods "web" is forbidden: '
 
+const prompts = [
+  'ada@laptop:~/shop$',
+  '$',
+  '#',
+  '%',
+  'bash-5.2$',
+  'ada@mac shop %',
+  '(venv) ada@mac shop %',
+  '[ada@laptop shop]$',
+  '➜  shop git:(main)',
+  '❯',
+  'PS C:\\shop>',
+]
+const suffixes = [
+  '',
+  '\nError from server: something else',
+  '\nkubectl create secret generic db --from-literal=password=hunter2',
+  '\nstringData:\n  password: hunter2',
+  ...prompts.map(prompt => `\n${prompt} cat db.yaml\npassword: hunter2`),
+]
+
+it('keeps the continuation lines of a message', () => {
+  const message = 'Blocked by:\n\nlimits:\n  cpu: at most\n50% of the quota. Ask\nops@example.com for more.'
+  expect(summarize(`admission webhook "a.example.com" denied the request: ${message}`).message).toBe(
+    message.replace(/\s+/g, ' '),
+  )
+})
+
 it.each([
   [
     "ValidatingAdmissionPolicy 'tags' with binding 'all' denied request: Pin the tag.",
@@ -30,7 +58,7 @@ it.each([
     'maximum cpu usage per Container is 1',
   ],
 ])('summarizes %s', (error, rule, message) => {
-  for (const suffix of ['', '\nada@laptop:~/shop$ ls', '\nError from server: something else'])
+  for (const suffix of suffixes)
     expect(summarize(`${prefix}${error}${suffix}`)).toEqual({ request: 'pods web', rule, message })
 })
 
@@ -40,6 +68,7 @@ it.each([
   'Bearer ada123',
   'eyJada.eyJada.ada',
   '--token=ada123',
+  '--from-literal=password=ada123',
 ])('leaves %s out of a report', text => {
   const report = formatDenialReport(
     { request: '', rule: 'Webhook a', message: `Bad: ${text} here` },

@@ -1,6 +1,6 @@
 /** Explains a denial from its text alone, for a user who cannot read the policy or webhook. */
 
-import { toUnescapedLine } from '#shared/admission/model/errorText.ts'
+import { cutAtUnrelatedLine, toUnescapedLine } from '#shared/admission/model/errorText.ts'
 import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { hiddenText, maskQuotedSecrets } from '#shared/secrets/index.ts'
 import { truncate } from '#shared/text/index.ts'
@@ -16,12 +16,13 @@ export interface DenialSummary {
 
 const maxMessageLength = 2000
 const nextErrorPattern = / ?(?:Error from server|Error: |Warning: |The \w+ "[^"]*" is invalid)/
-/** A shell prompt that was pasted with the error, and everything after it. */
+/** A shell prompt and everything after it, in text that lost its line breaks. */
 const promptPattern = / (?:[\w.-]{1,64}@[\w.-]{1,253}[: ][~/]|PS [A-Z]:\\).*/
 const objectPattern = /\b([a-z][a-z\d.-]{0,316}) "([\w.:-]{1,253})" is (?:forbidden|invalid)/g
 /** Paths in a home folder, which a pasted shell prompt or command can contain. */
 const localPathPattern = /(?:~|\/home|\/Users|\/root)\/[^\s"']*|\b[A-Z]:\\[^\s"']*/g
-const tokenPattern = /(?<=\bBearer |--token[ =]|[?&#]token=)[^\s"']+|\beyJ[\w-]+\.[\w-]+\.[\w-]*/g
+const tokenPattern =
+  /(?<=\bBearer |--token[ =]|--from-literal[ =]|[?&#]token=)[^\s"']+|\beyJ[\w-]+\.[\w-]+\.[\w-]*/g
 
 /** Removes the output of the next error from a denial's message. */
 export function cutAtNextError(message: string): string {
@@ -37,7 +38,7 @@ export function summarizeDenial(denial: Denial, text: string): DenialSummary {
   // The identifying phrase of RBAC and of most built-in plugins is part of their message.
   const includesPhrase = !/Policy|Webhook/.test(attribution.phase) && attribution.name === ''
   const message = includesPhrase
-    ? toUnescapedLine(text.slice(start, start + maxMessageLength))
+    ? toUnescapedLine(cutAtUnrelatedLine(text.slice(start, start + maxMessageLength)))
     : denial.message.replace(/^, ?/, '')
   return {
     request: [resource && `${resource} ${name}`, namespace && `in namespace ${namespace}`]

@@ -3,6 +3,7 @@
 import {
   type CompactText,
   compactText,
+  cutAtUnrelatedLine,
   maxErrorLength,
   toUnescapedLine,
 } from '#shared/admission/model/errorText.ts'
@@ -92,7 +93,7 @@ function parse(original: string): readonly Denial[] {
       attribution: match.attribution,
       isWarning: match.isWarning,
       compactPhrase: compact.text.slice(match.start, match.end),
-      message: toUnescapedLine(after).replace(/^: ?/, ''),
+      message: toUnescapedLine(cutAtUnrelatedLine(after)).replace(/^: ?/, ''),
       namespace: lastCapture(before.replaceAll(' ', ''), objectNamespacePattern) || commandNamespace,
       name:
         objectNamePattern.exec(

@@ -9,10 +9,11 @@ export function findUnmodeledKind({ steps }: Pick<Trace, 'steps'>): string | nul
   return steps.find(step => step.isUnmodeled === true && step.certainty !== 'observed')?.kind ?? null
 }
 
-type PodOutcome = 'allowed' | 'denied' | 'mayBeDenied' | 'allowedForUser' | 'unknown'
+type PodOutcome = 'allowed' | 'denied' | 'mayBeDenied' | 'allowedForUser' | 'deniedForUser' | 'unknown'
 
 /** `mayBeDenied`: a step denies the Pod unless an earlier webhook changes it. */
 function getPodOutcome(podTrace: Trace): PodOutcome {
+  if (podTrace.verdict === 'denied' && podTrace.podDryRun?.status) return 'deniedForUser'
   if (podTrace.verdict === 'allowed' || podTrace.verdict === 'denied') return podTrace.verdict
   if (podTrace.podDryRun?.status === null) return 'allowedForUser'
   return findPossibleDenial(podTrace) === null && podTrace.status === null ? 'unknown' : 'mayBeDenied'
@@ -38,6 +39,10 @@ export function formatPodHeadline(kind: string, workloadVerdict: Verdict, podTra
       return isAllowed
         ? `The ${kind} is allowed, and its Pod is allowed for ${podTrace.podDryRun?.sender}`
         : `The result for the ${kind} is unknown, and its Pod is allowed for ${podTrace.podDryRun?.sender}`
+    case 'deniedForUser':
+      return isAllowed
+        ? `The ${kind} is allowed, but its Pod is denied for ${podTrace.podDryRun?.sender}`
+        : `The result for the ${kind} is unknown, and its Pod is denied for ${podTrace.podDryRun?.sender}`
     case 'unknown':
       return isAllowed
         ? `The ${kind} is allowed, but the result for its Pods is unknown`

@@ -134,7 +134,7 @@ test('explains a denied deploy, and copies it for the platform team', async ({
     // The Namespace is read with get, so Pod Security is evaluated before any dry run.
     await expect(verdict).toContainText('hostPath volumes')
     await activeView(page).getByRole('button', { name: 'Dry run', exact: true }).click()
-    await expect(verdict).toContainText('The Deployment is allowed, but its Pods are denied')
+    await expect(verdict).toContainText('The Deployment is allowed, but its Pod is denied for team')
     await expect(verdict).toContainText('Dry run of the Pod, sent as team: denied (403).')
     expect(await copyForPlatformTeam(page, verdict)).toContain(
       'Request: create Pods for deployments invoices in namespace payments\nRule: Pod Security',
@@ -178,6 +178,15 @@ test('no view answers with a raw Forbidden error', async ({ page, openOverview }
     await openInSidebar(page, 'No access', 'Webhooks')
     await expect(activeView(page)).toContainText(/Ask your platform team.*list mutatingwebhookconfigurations/)
     await expectAccessible(page)
+    for (const path of ['findings', 'coverage']) {
+      await goTo(page, path)
+      await expect(activeView(page)).toContainText(/Ask your platform team.*validatingadmissionpolicies/)
+    }
+  })
+
+  await test.step('Helm answers for the namespaces that were read', async () => {
+    await goTo(page, 'helm')
+    await expect(activeView(page)).toContainText('No releases in the selected namespaces')
   })
 
   const rawErrors: string[] = []

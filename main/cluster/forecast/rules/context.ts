@@ -18,6 +18,7 @@ export interface ForecastInput {
 /** A result, with what could not be checked apart from the read errors that the model reports. */
 export type WithGaps<Value> = Value & {
   readonly gaps: readonly string[]
+  readonly notPredicted?: readonly string[]
   /** Kinds that were read, but cannot affect the result. It is no gap if they are forbidden. */
   readonly unneededKinds?: ReadonlySet<string>
 }

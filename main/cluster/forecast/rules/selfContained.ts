@@ -19,8 +19,8 @@ export const platformKinds: ReadonlySet<string> = new Set([
   'ValidatingWebhookConfiguration',
 ])
 
-/** Whatever needs one of these already fails without it. A ConfigMap is absent, because it can be a policy's parameter. */
-const addableKinds: ReadonlySet<string> = new Set(['/Service', '/Secret', 'networking.k8s.io/Ingress'])
+/** Whatever needs one of these already fails without it. ConfigMaps and Secrets are absent, because policies use them as parameters. */
+const addableKinds: ReadonlySet<string> = new Set(['/Service', 'networking.k8s.io/Ingress'])
 
 /**
  * Whether the changes start and stop no Pod, change no next Pod, and take nothing from the backend of a webhook

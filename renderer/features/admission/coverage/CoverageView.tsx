@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { Matrix } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
-import { Button, EmptyState, NoMatches } from '#renderer/components/ui/index.ts'
+import { Button, EmptyState, ForbiddenState, NoMatches } from '#renderer/components/ui/index.ts'
 import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
@@ -13,9 +13,10 @@ import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
-import { getSourceGaps } from '#shared/kube/index.ts'
+import { getSourceGaps, type SourceLoadState } from '#shared/kube/index.ts'
 import { coverageLabels } from '#shared/policy/catalog/coverage.ts'
 import { type CatalogNamespace, coverageStates, type PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import { listSourcePermissions } from '#shared/rbac/forbidden.ts'
 import { namespaceRef } from '../namespaceRef.ts'
 import styles from './Coverage.module.css'
 import { CoverageList } from './CoverageList.tsx'
@@ -83,14 +84,19 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
       ) : namespaces?.length ? (
         <MatrixPane {...{ context, rows, namespaces }} onOpenNamespace={openNamespace} />
       ) : (
-        <EmptyState
-          tone="unknown"
-          title="Namespaces are not available"
-          detail="Type a name under Namespace to see the policies and webhooks that may apply to it."
-        />
+        <NoNamespaces sources={sources} />
       )}
     </div>
   )
+}
+
+function NoNamespaces({ sources }: { readonly sources: readonly SourceLoadState[] }): ReactNode {
+  const title = 'Namespaces are not available'
+  const hint = 'Type a name under Namespace to see the policies and webhooks that may apply to it.'
+  const permissions = listSourcePermissions(sources)
+  if (permissions.length > 0)
+    return <ForbiddenState title={title} permissions={permissions} alternative={hint} />
+  return <EmptyState tone="unknown" title={title} detail={hint} />
 }
 
 function toCsvRows(rows: readonly CoverageRow[], namespaces: PolicyCatalog['namespaces']): string[][] {

@@ -2,6 +2,7 @@ import { type ReactNode, useMemo, useState } from 'react'
 import {
   Chip,
   EmptyState,
+  ForbiddenState,
   fieldProps,
   NoMatches,
   Select,
@@ -23,6 +24,7 @@ import { groupFindings, severities } from '#shared/admission/findings/types.ts'
 import type { FindingsView as FindingsResult } from '#shared/ipc/index.ts'
 import { toFindingsTable } from '#shared/policy/findings/export.ts'
 import { mergeFindings } from '#shared/policy/findings/view.ts'
+import { listSourcePermissions } from '#shared/rbac/forbidden.ts'
 import { Engines } from './Engines.tsx'
 import { FindingDetail } from './FindingDetail.tsx'
 import { FindingList } from './FindingList.tsx'
@@ -201,12 +203,23 @@ function NoFindings({ context, result, hasCrdGaps, saveMenu }: Omit<FindingsTabP
   const unreadable = result.sources.filter(({ state }) => state === 'unreadable')
   if (result.pendingCount > 0 || result.sources.some(({ state }) => state === 'loading'))
     return <EmptyState title="Checking admission configuration…" detail={formatProgress(result)} />
+  const incomplete = 'Some resources could not be loaded, so they may have problems that are not shown.'
+  const permissions = listSourcePermissions(unreadable)
+  if (permissions.length > 0)
+    return (
+      <ForbiddenState
+        title="Check incomplete"
+        permissions={permissions}
+        alternative={incomplete}
+        actions={saveMenu}
+      />
+    )
   if (unreadable.length > 0)
     return (
       <EmptyState
         tone="unknown"
         title="Check incomplete"
-        detail="Some resources could not be loaded, so they may have problems that are not shown."
+        detail={incomplete}
         causes={formatLoadErrors(result)}
         actions={saveMenu}
       />
