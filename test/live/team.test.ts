@@ -53,10 +53,14 @@ it('remembers the namespaces of problems, and folds the missing permissions into
 
 it('reports a namespace whose Pods fail to load, although those of another namespace load', async () => {
   await using proxy = await startProxy(cluster)
-  await proxy.addFault({ action: 'status', status: 500, match: { path: '/namespaces/payments/pods' } })
-  const args = ['problems', '-n', 'payments', '--kubeconfig', proxy.userKubeconfig('team')]
-  const { stderr } = await runCli(args, { home: cluster.dir })
-  expect(stderr).toMatch(/^incomplete: .*\b(?:500|pods)\b/im)
+  const run = (namespace: string) =>
+    runCli(['problems', '-n', namespace, '--kubeconfig', proxy.userKubeconfig('team')], { home: cluster.dir })
+  await run('shop')
+  // The request that checks for access, with a limit of 1, still succeeds.
+  const path = String.raw`/namespaces/payments/pods\?.*(watch|limit=\d\d)`
+  await proxy.addFault({ action: 'status', status: 500, match: { path } })
+  const { stderr } = await run('payments')
+  expect(stderr).toContain('incomplete: Pod: Internal Server Error')
 })
 
 it('completes the plan of a change only if unreadable objects cannot affect it', async () => {
