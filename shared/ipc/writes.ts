@@ -129,6 +129,8 @@ export interface Plan {
   readonly isReadOnly: boolean
   /** At least one step can be sent. */
   readonly canSend: boolean
+  /** For a retry: workloads whose edit was applied, but not their restart. Pass them to `operations.addRestarts`. */
+  readonly dueRestarts?: readonly ObjectRef[]
 }
 
 export type StepPhase =
@@ -339,7 +341,10 @@ export const writes = {
   'writes.cancelRun': method<null>()(z.strictObject({ id })),
   /** Sends the remaining steps. */
   'writes.resumeRun': method<null>()(z.strictObject({ id })),
-  /** Re-plans a run's failed and unsent steps. Sending the new plan moves them out of the old run. */
+  /**
+   * Re-plans a run's failed and unsent steps, except `Plan.dueRestarts`. Sending the new plan moves them out
+   * of the old run.
+   */
   'writes.planRetry': method<Plan>()(z.strictObject({ run: id })),
   'writes.removeRun': method<null>()(z.strictObject({ id })),
   /**

@@ -33,18 +33,36 @@ const deployment = (name: string): ObjectRef => ({
 const phasesOf = ({ steps }: Run): readonly string[] => steps.map(({ phase }) => phase)
 const send = async (plan: Plan, steps?: number[]): Promise<Run> =>
   app.waitForRun(await app.send(plan, steps && { steps }))
-const addRestart = (plan: Plan, name: string): Promise<Plan> =>
+const addRestarts = (plan: Plan, targets: readonly ObjectRef[]): Promise<Plan> =>
   app.engine.handlers['operations.addRestarts'](
-    { context: app.context, plan: plan.id, targets: [deployment(name)] },
+    { context: app.context, plan: plan.id, targets: [...targets] },
     signal,
   )
-const planRetry = ({ id }: Run): Promise<Plan> => app.engine.handlers['writes.planRetry']({ run: id }, signal)
+const addRestart = (plan: Plan, name: string): Promise<Plan> => addRestarts(plan, [deployment(name)])
 const templateOf = async (name: string): Promise<unknown> =>
   at(await app.get(deployment(name)), 'spec', 'template')
 const changedFields = (before: unknown, after: unknown): readonly string[] =>
   listChanges(compare(before, after)).map(({ path }) => formatPath(path))
 const fieldsOfManager = ({ metadata }: KubeObject, name: string): unknown =>
   metadata.managedFields?.find(({ manager }) => manager === name)?.fieldsV1
+
+/** Makes the same calls as the Retry button. */
+async function planRetry({ id }: Run): Promise<Plan> {
+  const plan = await app.engine.handlers['writes.planRetry']({ run: id }, signal)
+  return plan.dueRestarts?.length ? addRestarts(plan, plan.dueRestarts) : plan
+}
+
+/** A workload that reads the ConfigMap with the same name. */
+const workloadManifest = (kind: string, name: string, spec: string): string => `
+apiVersion: apps/v1
+kind: ${kind}
+metadata: {name: ${name}, namespace: ${namespace}}
+spec:
+  ${spec}
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec: {containers: [{name: app, image: "example.com/app:1", envFrom: [{configMapRef: {name: ${name}}}]}]}`
 
 /** Creates a ConfigMap and its reader, and plans an edit of `level` as the editor does. */
 async function planEdit(name: string): Promise<{ readonly plan: Plan; readonly draft: string }> {
@@ -54,15 +72,7 @@ kind: ConfigMap
 metadata: {name: ${name}, namespace: ${namespace}}
 data: {level: info, color: green}
 ---
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: ${name}, namespace: ${namespace}}
-spec:
-  replicas: 0
-  selector: {matchLabels: {app: ${name}}}
-  template:
-    metadata: {labels: {app: ${name}}}
-    spec: {containers: [{name: app, image: "example.com/app:1", envFrom: [{configMapRef: {name: ${name}}}]}]}`)
+${workloadManifest('Deployment', name, 'replicas: 0')}`)
   const { id } = await app.engine.handlers['writes.openDraft'](
     { context: app.context, ref: configMap(name) },
     signal,
@@ -137,13 +147,48 @@ it.each(['editor', 'keys'])(
   },
 )
 
-it('retries only the restart if the edit was applied', async () => {
-  const { plan } = await planEdit('gone')
-  const withRestart = await addRestart(plan, 'gone')
-  await cluster.kubectl(['delete', 'deployment', 'gone', '-n', namespace])
+/** Applies an edit whose restart fails, then recreates the Deployment with more `spec` fields. */
+async function failRestart(name: string, spec: string): Promise<Run> {
+  const withRestart = await addRestart((await planEdit(name)).plan, name)
+  await cluster.kubectl(['delete', 'deployment', name, '-n', namespace])
   const run = await send(withRestart)
   expect(phasesOf(run)).toEqual(['done', 'failed'])
-  expect((await planRetry(run)).steps.map(({ title }) => title)).toEqual(['restart Deployment restarts/gone'])
+  await cluster.apply(workloadManifest('Deployment', name, spec))
+  return run
+}
+
+it('retries only the restart, with its own title and current warnings', async () => {
+  const run = await failRestart('gone', 'strategy: {type: Recreate}')
+  const retry = await planRetry(run)
+  expect(retry).toMatchObject({
+    title: 'Restart Deployment restarts/gone',
+    canSend: true,
+    steps: [{ title: 'restart Deployment restarts/gone' }],
+    consequences: [{ severity: 'warning', text: expect.stringContaining('causes downtime') }],
+  })
+  expect(phasesOf(await send(retry))).toEqual(['done'])
+  expect((await app.get(deployment('gone'))).metadata.generation).toBe(2)
+  expect(app.getRun(run.id).canResume).toBe(false)
+})
+
+it('does not retry the restart of a Deployment that is now paused', async () => {
+  const run = await failRestart('paused-later', 'paused: true')
+  expect(await planRetry(run)).toMatchObject({
+    canSend: false,
+    steps: [],
+    consequences: [{ severity: 'warning', text: expect.stringContaining('its rollout is paused') }],
+  })
+  await cluster.kubectl(['rollout', 'resume', 'deployment/paused-later', '-n', namespace])
+  expect((await planRetry(run)).canSend).toBe(true)
+})
+
+it('retries a restart again after its retry fails', async () => {
+  const retry = await planRetry(await failRestart('twice', 'replicas: 0'))
+  await cluster.kubectl(['delete', 'deployment', 'twice', '-n', namespace])
+  const run = await send(retry)
+  expect(phasesOf(run)).toEqual(['failed'])
+  await cluster.apply(workloadManifest('Deployment', 'twice', 'replicas: 0'))
+  expect(phasesOf(await send(await planRetry(run)))).toEqual(['done'])
 })
 
 it('explains why a paused Deployment is not restarted', async () => {

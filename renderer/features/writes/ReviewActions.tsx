@@ -57,7 +57,7 @@ function getLabels(
   contextLabel: string,
 ): Readonly<Record<'normal' | 'anyway', string>> {
   if (action === 'drain') return { normal: `Drain in ${contextLabel}`, anyway: 'Drain anyway' }
-  return steps.every(({ method }) => method === 'DELETE')
+  return steps.length > 0 && steps.every(({ method }) => method === 'DELETE')
     ? { normal: `Delete from ${contextLabel}`, anyway: 'Delete anyway' }
     : { normal: `Apply to ${contextLabel}`, anyway: 'Apply anyway' }
 }

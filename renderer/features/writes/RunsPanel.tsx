@@ -3,6 +3,7 @@ import { announceError, Button, ContextName, EmptyState, Select } from '#rendere
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { Run, RunSummary } from '#shared/ipc/index.ts'
+import { planRetry } from './planRetry.ts'
 import { RunResult, reviewWhenReady, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
@@ -104,9 +105,7 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
         <Button onPress={() => callRunMethod('writes.resumeRun', { id })}>Resume</Button>
       )}
       {counts.failed > 0 && (
-        <Button onPress={() => void reviewWhenReady(engine.call('writes.planRetry', { run: id }))}>
-          Retry failed requests…
-        </Button>
+        <Button onPress={() => void reviewWhenReady(planRetry(id))}>Retry failed requests…</Button>
       )}
       {historyIds.length > 1 && (
         <Button onPress={() => void undo(historyIds)}>{`Undo all ${historyIds.length}…`}</Button>

@@ -4,7 +4,7 @@ import { raceWithAbort } from '#main/cluster/session/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
-import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
+import { type ContextId, matchesContextName, refKey } from '#shared/kube/index.ts'
 import type { FollowUps, PlannedRequest, PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
@@ -28,7 +28,7 @@ export interface StoredPlan {
   readonly draftText?: string | undefined
 }
 
-export interface PlanInput extends PlanRequest {
+export interface PlanInput extends PlanRequest, Pick<Plan, 'dueRestarts'> {
   /** Derives more consequences from the dry-run results. */
   readonly getConsequences?: (steps: readonly PlannedStep[]) => readonly Consequence[]
 }
@@ -57,7 +57,7 @@ export class Plans {
     signal: AbortSignal,
     source: Pick<StoredPlan, 'draftId' | 'draftText' | 'previousRun'> = { draftId: null },
   ): Promise<Plan> {
-    const { title, action, requests, consequences = [], getConsequences, confirmation } = input
+    const { title, action, dueRestarts, requests, consequences = [], getConsequences, confirmation } = input
     const api = this.#deps.contexts.get(context)
     const steps = await this.#planSteps(api, requests, signal)
     const { isReadOnly } = api.session
@@ -70,6 +70,7 @@ export class Plans {
       id: randomUUID(),
       ...{ title, context, isReadOnly },
       ...(action && { action }),
+      ...(dueRestarts && { dueRestarts }),
       steps: limitPreviewSize(steps),
       consequences: [
         // An undo includes the review of a deletion, which has the same warnings.
@@ -83,9 +84,7 @@ export class Plans {
         context,
         confirmIfNotPreviewed(steps, confirmation ?? null),
       ),
-      canSend:
-        !isReadOnly &&
-        steps.some(({ step }) => step.problem === undefined && !step.isUnchanged && !step.isOwnershipOnly),
+      canSend: !isReadOnly && steps.some(isSendable),
     }
     this.#store({ plan, steps, input, ...source })
     return plan
@@ -100,9 +99,12 @@ export class Plans {
   ): Promise<Plan> {
     const stored = this.find(id)
     if (stored.plan.context !== context) throw appError('invalid', 'The plan belongs to another context.')
+    const dueKeys = new Set(stored.plan.dueRestarts?.map(refKey))
     const followUps = requests.map((request): PlannedRequest => {
       const needed = stored.steps.filter(own => !own.step.isOwnershipOnly && needs(request, own.request))
-      if (needed.length === 0) throw appError('invalid', `The change does not need “${request.title}”.`)
+      const isDue = request.ref !== null && dueKeys.has(refKey(request.ref))
+      if (needed.length === 0 && !isDue)
+        throw appError('invalid', `The change does not need “${request.title}”.`)
       return { ...request, isFollowUp: true, dependsOn: needed.map(({ step }) => step.index) }
     })
     const added = await this.#planSteps(this.#deps.contexts.get(context), followUps, signal, stored.steps)
@@ -113,6 +115,7 @@ export class Plans {
       steps: limitPreviewSize(steps),
       consequences: [...stored.plan.consequences, ...consequences, ...groupToolWarnings(added)],
       confirmation: confirmIfNotPreviewed(added, stored.plan.confirmation),
+      canSend: !stored.plan.isReadOnly && steps.some(isSendable),
     }
     this.#store({ ...stored, plan, steps })
     return plan
@@ -213,6 +216,10 @@ export class Plans {
     const now = this.#deps.clock.elapsed()
     for (const [id, { createdAt }] of this.#cache) if (now - createdAt > planTtlMs) this.#cache.delete(id)
   }
+}
+
+function isSendable({ step }: PlannedStep): boolean {
+  return step.problem === undefined && !step.isUnchanged && !step.isOwnershipOnly
 }
 
 function groupToolWarnings(steps: readonly PlannedStep[]): readonly Consequence[] {

@@ -1,7 +1,9 @@
 import { appError } from '#shared/errors/index.ts'
-import type { Plan } from '#shared/ipc/index.ts'
+import type { Plan, StepPhase } from '#shared/ipc/index.ts'
 import type { Drafts } from '../drafts/drafts.ts'
 import type { PlanInput, Plans } from '../plan/plans.ts'
+import { formatObjectName } from '../plan/request.ts'
+import type { PlannedStep } from '../plan/step.ts'
 import { findUnapplied } from './execute.ts'
 import { getRetryableSteps, type LiveRun } from './liveRun.ts'
 
@@ -23,29 +25,39 @@ export async function planRetry(
     const message = 'Cannot retry because the draft has been edited. Review and apply it from the editor.'
     throw appError('conflict', message, 'DraftChanged')
   }
-  const { own = [], followUps = [] } = Object.groupBy(
-    getRetryableSteps(previousRun).flatMap(({ index }) => steps[index]?.request ?? []),
-    ({ isFollowUp }) => (isFollowUp ? 'followUps' : 'own'),
+  const retryable = new Set(getRetryableSteps(previousRun).map(({ index }) => index))
+  const getPhase = (index: number): StepPhase => previousRun.steps[index]?.phase ?? 'unknown'
+  // `Plans.extend` adds restarts after the requests of the input.
+  const { own = [], restarts = [] } = Object.groupBy(
+    steps.filter(({ step }) => retryable.has(step.index)),
+    ({ step }) => (step.index < input.requests.length ? 'own' : 'restarts'),
   )
-  const sourceIds = new Set(own.flatMap(({ sourceId }) => sourceId ?? []))
+  // The review of the retry offers the other restarts again.
+  const due = restarts.filter(({ step }) => findUnapplied(step.dependsOn, getPhase) === undefined)
+  if (own.length + due.length === 0)
+    throw appError(
+      'invalid',
+      'Cannot retry because the remaining requests depend on a change that was skipped or has an unknown result. Review that change again.',
+      'PrerequisiteFailed',
+    )
+  const sourceIds = new Set(own.flatMap(({ request }) => request.sourceId ?? []))
   const ownInput: PlanInput =
-    own.length === 0 && followUps.length > 0
-      ? { title: input.title, requests: [] }
+    own.length === 0
+      ? { title: formatRestartTitle(due), requests: [] }
       : ((await input.replan?.(sourceIds, signal)) ?? input)
-  // The review of the retry offers the other follow-ups again.
-  const dueFollowUps = followUps.filter(
-    ({ dependsOn = [] }) =>
-      findUnapplied(dependsOn, index => previousRun.steps[index]?.phase ?? 'unknown') === undefined,
-  )
-  const requests = [
-    ...ownInput.requests.filter(({ isFollowUp }) => !isFollowUp),
-    ...dueFollowUps.map(request => ({ ...request, dependsOn: [] })),
-  ]
+  const dueRestarts = due.flatMap(({ step }) => step.ref ?? [])
   const { skipped, unknown } = previousRun.counts
   const completesDraft = skipped + unknown === 0 && isDraftOpen
-  return plans.create(previousRun.context, { ...ownInput, requests }, signal, {
+  return plans.create(previousRun.context, { ...ownInput, dueRestarts }, signal, {
     previousRun,
     draftId: completesDraft ? draftId : null,
     draftText,
   })
+}
+
+function formatRestartTitle(restarts: readonly PlannedStep[]): string {
+  const step = restarts[0]?.step
+  return restarts.length === 1 && step?.ref
+    ? `Restart ${formatObjectName(step.kind, step.ref)}`
+    : `Restart ${restarts.length} workloads`
 }
