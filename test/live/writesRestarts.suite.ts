@@ -1,5 +1,5 @@
 /** An edit of a ConfigMap together with the restart of its readers, compared before and after on the server. */
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
 import type { Plan, Run } from '#shared/ipc/index.ts'
 import { at, formatPath, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
@@ -197,4 +197,86 @@ it('explains why a paused Deployment is not restarted', async () => {
   const { steps, consequences } = await addRestart(plan, 'paused')
   expect(steps).toHaveLength(1)
   expect(consequences.at(-1)?.text).toContain('its rollout is paused')
+})
+
+const planUndo = ({ steps }: Run): Promise<Plan> =>
+  app.engine.handlers['writes.undo']({ entries: steps.flatMap(({ entryId }) => entryId ?? []) }, signal)
+const listedKinds = ({ steps }: Plan): readonly string[] =>
+  steps.filter(({ isOwnershipOnly }) => !isOwnershipOnly).map(({ kind }) => kind)
+const levelOf = async (name: string): Promise<unknown> => at(await app.get(configMap(name)), 'data', 'level')
+const setLevel = (name: string, level: string): Promise<unknown> =>
+  cluster.kubectl(['patch', 'configmap', name, '-n', namespace, '-p', JSON.stringify({ data: { level } })])
+const applyAndRestart = async (name: string): Promise<Run> =>
+  send(await addRestart((await planEdit(name)).plan, name))
+
+it('undoes the edit before the restart, also from the saved history', async () => {
+  const { plan } = await planEdit('undone')
+  // The restart takes this annotation from its manager, so its undo has a field ownership step.
+  await cluster.apply(
+    workloadManifest('Deployment', 'undone', 'replicas: 0').replace(
+      'metadata: {labels:',
+      'metadata: {annotations: {kubectl.kubernetes.io/restartedAt: "2020-01-01T00:00:00Z"}, labels:',
+    ),
+  )
+  const template = await templateOf('undone')
+  const run = await send(await addRestart(plan, 'undone'))
+  const reopened = await startWriteHarness(cluster.kubeconfig, app.home)
+  onTestFinished(() => reopened.stop())
+  const entries = run.steps.flatMap(({ entryId }) => entryId ?? [])
+  const undo = await reopened.engine.handlers['writes.undo']({ entries }, signal)
+  expect(undo.steps).toMatchObject([
+    { kind: 'ConfigMap', dependsOn: [] },
+    { kind: 'ConfigMap', dependsOn: [0], isOwnershipOnly: true },
+    { kind: 'Deployment', dependsOn: [0] },
+    { kind: 'Deployment', dependsOn: [2], isOwnershipOnly: true },
+  ])
+  expect(phasesOf(await reopened.waitForRun(await reopened.send(undo)))).toEqual([
+    'done',
+    'done',
+    'done',
+    'done',
+  ])
+  expect(await levelOf('undone')).toBe('info')
+  expect(await templateOf('undone')).toEqual(template)
+})
+
+it('does not roll out if the undo of the edit fails, and retries both in order', async () => {
+  const undo = await planUndo(await applyAndRestart('undo-failed'))
+  const restarted = await templateOf('undo-failed')
+  await setLevel('undo-failed', 'warn')
+  const run = await send(undo)
+  expect(run.steps.at(-1)).toMatchObject({ phase: 'failed', error: { reason: 'PrerequisiteFailed' } })
+  expect(await templateOf('undo-failed')).toEqual(restarted)
+
+  const retry = await planRetry(run)
+  expect(listedKinds(retry)).toEqual(['ConfigMap', 'Deployment'])
+  expect(retry.steps.at(-1)?.dependsOn).toEqual([0])
+  expect((await send(retry)).phase).toBe('done')
+  expect(await levelOf('undo-failed')).toBe('info')
+  expect(await templateOf('undo-failed')).not.toEqual(restarted)
+})
+
+it('does not roll out if the undo of the edit is not selected, nor in a retry', async () => {
+  const undo = await planUndo(await applyAndRestart('undo-skipped'))
+  const restarted = await templateOf('undo-skipped')
+  const run = await send(undo, [undo.steps.length - 1])
+  expect(run.steps.at(-1)).toMatchObject({ phase: 'failed', error: { reason: 'PrerequisiteFailed' } })
+  await expect(planRetry(run)).rejects.toMatchObject({ body: { reason: 'PrerequisiteFailed' } })
+  expect(await templateOf('undo-skipped')).toEqual(restarted)
+})
+
+it('undoes the restart if another client already restored the value', async () => {
+  const run = await applyAndRestart('restored')
+  const restarted = await templateOf('restored')
+  await setLevel('restored', 'info')
+  expect((await send(await planUndo(run))).phase).toBe('done')
+  expect(await templateOf('restored')).not.toEqual(restarted)
+})
+
+it('undoes a restart alone', async () => {
+  const run = await applyAndRestart('alone')
+  const undo = await planUndo({ ...run, steps: run.steps.slice(1) })
+  expect(listedKinds(undo)).toEqual(['Deployment'])
+  expect((await send(undo)).phase).toBe('done')
+  expect(await levelOf('alone')).toBe('debug')
 })

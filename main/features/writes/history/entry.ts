@@ -19,6 +19,7 @@ const maxFields = 200
 export function createHistoryEntry(
   { step, request }: PlannedStep,
   result: WriteResult,
+  planSteps: readonly PlannedStep[],
   deps: WritesDependencies,
 ): Omit<StoredEntry, 'id'> {
   const { context, kind, title } = step
@@ -28,6 +29,9 @@ export function createHistoryEntry(
   const isSecret = isSecretRequest(request) || containsSecretData(undoData)
   const noUndoReason = getNoUndoReason({ ...request, ref }, result, undoData)
   const canUndo = noUndoReason === null && undoData !== null
+  const followUpOf = request.isFollowUp
+    ? step.dependsOn.flatMap(index => planSteps[index]?.step.ref ?? [])
+    : []
   return {
     ...{ at: deps.clock.now(), context, contextName: deps.contextName(context), ref, kind, title },
     ...{ method, path, outcome: result.outcome },
@@ -36,6 +40,7 @@ export function createHistoryEntry(
     canUndo,
     ...(noUndoReason === null ? {} : { noUndoReason }),
     ...(canUndo ? { before: undoData, isSecret } : {}),
+    ...(canUndo && followUpOf.length > 0 ? { followUpOf } : {}),
   }
 }
 

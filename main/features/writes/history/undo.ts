@@ -11,6 +11,7 @@ import {
   isScalar,
   type KubeObject,
   type ObjectRef,
+  refKey,
   resourceKey,
   withoutManagedFields,
 } from '#shared/kube/index.ts'
@@ -36,11 +37,20 @@ interface UndoRequest
   readonly change?: { readonly live: KubeObject | null; readonly updated: KubeObject }
 }
 
+interface UndoStep {
+  readonly ref: ObjectRef
+  readonly request: PlannedRequest
+  readonly ownershipRequest: PlannedRequest | undefined
+  /** The `refKey` of each object that must be restored first. */
+  readonly neededKeys: readonly string[]
+}
+
 const concurrency = 8
 const query = { fieldManager: appFieldManager }
 
 /**
  * Plans the undo of writes in reverse order, against live state. Unrelated later changes are kept.
+ * Follow-ups stay last: undoing a restart replaces the Pods, which must read the restored configuration.
  * @throws AppError
  */
 export async function planUndo(
@@ -50,7 +60,14 @@ export async function planUndo(
   signal: AbortSignal,
 ): Promise<PlanInput> {
   const getSchema = createSchemaLookup(api)
-  const undoable = entries.map(entry => requireUndoable(api, entry)).reverse()
+  const reversed = entries.map(entry => requireUndoable(api, entry)).reverse()
+  const ownKeys = new Set(reversed.filter(({ followUpOf }) => !followUpOf).map(({ ref }) => refKey(ref)))
+  const getNeededKeys = ({ followUpOf = [] }: StoredEntry): readonly string[] =>
+    followUpOf.map(refKey).filter(key => ownKeys.has(key))
+  const { own = [], followUps = [] } = Object.groupBy(reversed, entry =>
+    getNeededKeys(entry).length > 0 ? 'followUps' : 'own',
+  )
+  const undoable = [...own, ...followUps]
   const kindOrder = [...new Set(undoable.map(({ kind }) => kind))]
   const undoSteps = await mapConcurrent(undoable, concurrency, async entry => {
     const { ref, kind } = entry
@@ -61,17 +78,8 @@ export async function planUndo(
       ...{ ...requestFields, contentType: 'application/json', dryRun: 'query', sourceId: entry.id },
     }
     const ownershipRequest = change && (await buildOwnershipUndo(entry, request, change, getSchema))
-    return { ref, kind, warning, request, ownershipRequest }
+    return { ref, kind, warning, request, ownershipRequest, neededKeys: getNeededKeys(entry) }
   })
-  const requests: PlannedRequest[] = []
-  for (const { request, ownershipRequest } of undoSteps) {
-    if (ownershipRequest === undefined) requests.push(request)
-    else
-      requests.push(
-        { ...request, isOwnershipRestored: true, isAlwaysSent: true },
-        { ...ownershipRequest, dependsOn: [requests.length] },
-      )
-  }
   const warnings = [...Map.groupBy(undoSteps, ({ warning }) => warning)]
     .filter(([text]) => text !== '')
     .map(
@@ -88,7 +96,7 @@ export async function planUndo(
   )
   return {
     title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} changes`,
-    requests,
+    requests: linkRequests(undoSteps),
     consequences: [...warnings, ...deletionPredictions.flatMap(({ consequences }) => consequences)],
     getConsequences: steps =>
       getManifestConsequences(steps.filter(({ request }) => request.method !== 'DELETE')),
@@ -101,6 +109,26 @@ export async function planUndo(
         .flatMap(({ confirmation }) => confirmation ?? [])
         .sort((a, b) => b.text.length - a.text.length)[0] ?? null,
   }
+}
+
+/** Lists the requests of the steps with their dependencies. Follow-ups must be the last steps. */
+function linkRequests(steps: readonly UndoStep[]): readonly PlannedRequest[] {
+  const allNeededKeys = new Set(steps.flatMap(({ neededKeys }) => neededKeys))
+  const indexesByKey = new Map<string, readonly number[]>()
+  const requests: PlannedRequest[] = []
+  for (const { ref, request, ownershipRequest, neededKeys } of steps) {
+    const key = refKey(ref)
+    const index = requests.length
+    const dependsOn = neededKeys.flatMap(needed => indexesByKey.get(needed) ?? [])
+    const isFollowUp = dependsOn.length > 0
+    const isOwnershipRestored = ownershipRequest !== undefined
+    // A follow-up needs an applied request, even if the object already has its previous values.
+    const isAlwaysSent = isOwnershipRestored || allNeededKeys.has(key)
+    requests.push({ ...request, dependsOn, isFollowUp, isOwnershipRestored, isAlwaysSent })
+    if (isOwnershipRestored) requests.push({ ...ownershipRequest, isFollowUp, dependsOn: [index] })
+    indexesByKey.set(key, [...(indexesByKey.get(key) ?? []), index])
+  }
+  return requests
 }
 
 /**

@@ -6,7 +6,7 @@ import type { StorageWarner } from '#main/platform/files/damagedData.ts'
 import { Observable } from '#shared/async/index.ts'
 import { appError, errorMessage } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, WriteHistoryEntry } from '#shared/ipc/index.ts'
-import { type KubeObject, renameKeys, tryParseJsonExact } from '#shared/kube/index.ts'
+import { type KubeObject, type ObjectRef, renameKeys, tryParseJsonExact } from '#shared/kube/index.ts'
 import { pluralize, splitFilterTerms } from '#shared/text/index.ts'
 
 export interface UndoData {
@@ -24,6 +24,8 @@ export interface StoredEntry extends WriteHistoryEntry {
   readonly before?: UndoData
   /** If set, the undo data in `before` is kept only in memory, to keep Secret values off the disk. */
   readonly isSecret?: boolean
+  /** For a follow-up, such as a restart: the objects that had to be written first. */
+  readonly followUpOf?: readonly ObjectRef[]
 }
 
 /** The file is rotated when it exceeds this size. */
@@ -80,7 +82,9 @@ export class WriteHistory {
       return terms.every(term => text.includes(term))
     })
     const page = matches.toReversed().slice(query.from, query.from + query.count)
-    const entries = page.map(({ before: _before, isSecret: _isSecret, ...entry }) => entry)
+    const entries = page.map(
+      ({ before: _before, isSecret: _isSecret, followUpOf: _followUpOf, ...entry }) => entry,
+    )
     return { entries, total: matches.length }
   }
 

@@ -88,7 +88,9 @@ export function withFollowUps(execute: Executor, executeFollowUps: Executor): Ex
     await execute(run, ownSteps, signal, own)
     if (signal.aborted || followUps.length === 0) return
     for (const index of followUps) {
-      const unapplied = findUnapplied(steps[index]?.dependsOn ?? [], run.getPhase)
+      // `executeFollowUps` handles the dependencies between follow-ups.
+      const ownDependencies = steps[index]?.dependsOn?.filter(other => !steps[other]?.isFollowUp) ?? []
+      const unapplied = findUnapplied(ownDependencies, run.getPhase)
       if (unapplied !== undefined)
         run.setState(index, { phase: 'failed', error: prerequisiteError(steps[unapplied]) })
     }

@@ -27,6 +27,11 @@ export async function planRetry(
   }
   const retryable = new Set(getRetryableSteps(previousRun).map(({ index }) => index))
   const getPhase = (index: number): StepPhase => previousRun.steps[index]?.phase ?? 'unknown'
+  const getPhaseAfterRetry = (index: number): StepPhase => (retryable.has(index) ? 'done' : getPhase(index))
+  // Without its prerequisite in the new plan, a follow-up would be sent unconditionally.
+  for (const { step, request } of steps)
+    if (request.isFollowUp && findUnapplied(step.dependsOn, getPhaseAfterRetry) !== undefined)
+      retryable.delete(step.index)
   // `Plans.extend` adds restarts after the requests of the input.
   const { own = [], restarts = [] } = Object.groupBy(
     steps.filter(({ step }) => retryable.has(step.index)),

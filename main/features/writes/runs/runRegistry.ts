@@ -44,7 +44,7 @@ export class RunRegistry {
       clock: deps.clock,
       onInternalError: deps.onInternalError,
       onEnd: deps.onEnd,
-      send: (step, signal) => this.#send(step, signal),
+      send: (step, signal) => this.#send(step, plan.steps, signal),
       execute: createOrderedExecutor((request, signal, onWaiting) =>
         waitUntilReady(deps.contexts.get(context), request, signal, onWaiting, deps.clock),
       ),
@@ -92,7 +92,11 @@ export class RunRegistry {
    * Sends a step and records it in the history. `entryId` is its history ID, if the write can be undone.
    * @throws AppError
    */
-  async #send(step: PlannedStep, signal: AbortSignal): Promise<SendResult & { readonly entryId?: string }> {
+  async #send(
+    step: PlannedStep,
+    planSteps: readonly PlannedStep[],
+    signal: AbortSignal,
+  ): Promise<SendResult & { readonly entryId?: string }> {
     const { contexts, clock, history } = this.#deps
     if (step.request.knownError !== undefined)
       throw new AppError(step.step.problem ?? step.request.knownError)
@@ -101,18 +105,19 @@ export class RunRegistry {
     let id: string | undefined
     // Record before sending, so that the history has the write even if the app exits before the response.
     const onBeforeSend = (): void => {
-      if (!api.session.isReadOnly) id ??= history.add(createHistoryEntry(step, noResponseResult, this.#deps))
+      if (!api.session.isReadOnly)
+        id ??= history.add(createHistoryEntry(step, noResponseResult, planSteps, this.#deps))
     }
     try {
       const result = await sendWrite(api, step, onBeforeSend, clock, signal)
-      const entry = createHistoryEntry(step, { outcome: 'done', sent: result }, this.#deps)
+      const entry = createHistoryEntry(step, { outcome: 'done', sent: result }, planSteps, this.#deps)
       id = history.add(entry, id)
       return entry.canUndo ? { ...result, entryId: id } : result
     } catch (error) {
       if (isAppError(error) && id !== undefined) {
         const outcome =
           error instanceof NoResponseError && error.outcome.state === 'unknown' ? 'unknown' : 'failed'
-        history.add(createHistoryEntry(step, { outcome, error: error.body }, this.#deps), id)
+        history.add(createHistoryEntry(step, { outcome, error: error.body }, planSteps, this.#deps), id)
       }
       throw error
     }
