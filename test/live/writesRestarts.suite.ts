@@ -280,3 +280,26 @@ it('undoes a restart alone', async () => {
   expect((await send(undo)).phase).toBe('done')
   expect(await levelOf('alone')).toBe('debug')
 })
+
+it.each(['StatefulSet', 'DaemonSet'])(
+  'warns that the Pods of an OnDelete %s keep the old values',
+  async kind => {
+    const name = kind.toLowerCase()
+    const { plan } = await planEdit(name)
+    await cluster.apply(workloadManifest(kind, name, 'updateStrategy: {type: OnDelete}'))
+    const ref: ObjectRef = {
+      resource: { group: 'apps', version: 'v1', resource: `${name}s` },
+      namespace,
+      name,
+    }
+    const warning = {
+      severity: 'warning',
+      text: expect.stringContaining('keep the old values until you delete them'),
+      refs: [{ kind, ref }],
+      total: 1,
+    }
+    const withRestarts = await addRestarts(plan, [ref, deployment(name)])
+    expect(withRestarts.consequences.slice(plan.consequences.length)).toContainEqual(warning)
+    expect((await planUndo(await send(withRestarts))).consequences).toContainEqual(warning)
+  },
+)

@@ -4,6 +4,7 @@ import { kindInfo, kindOf, podTemplatePath } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { isEquivalent } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
+import { onDeleteWarning, usesOnDelete } from '../plan/onDelete.ts'
 import { parseRequestBody } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 
@@ -26,7 +27,10 @@ function getEffects(live: KubeObject | null, object: KubeObject): readonly Effec
   const supportsRollout = kindInfo(kindOf(object)).operations?.includes('restart') === true
   const canRollOut = live !== null && supportsRollout && newTemplate !== undefined
   if (canRollOut && !isEquivalent(oldTemplate, newTemplate))
-    add('warning', 'Changing the Pod template triggers a rollout.')
+    add(
+      'warning',
+      usesOnDelete(object) ? onDeleteWarning.text : 'Changing the Pod template triggers a rollout.',
+    )
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
     add('danger', 'Scaling to 0 terminates all Pods of the workload.')
