@@ -1,7 +1,7 @@
 /** An edit of a ConfigMap together with the restart of its readers, compared before and after on the server. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
-import type { Plan, Run } from '#shared/ipc/index.ts'
+import type { Impact, Plan, Run } from '#shared/ipc/index.ts'
 import { at, formatPath, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { eventually } from './operationsEngine.ts'
@@ -303,3 +303,30 @@ it.each(['StatefulSet', 'DaemonSet'])(
     expect((await planUndo(await send(withRestarts))).consequences).toContainEqual(warning)
   },
 )
+
+it('offers a restart for a Secret that a container reads through env.valueFrom', async () => {
+  const name = 'credentials'
+  await cluster.apply(`
+{apiVersion: v1, kind: Secret, metadata: {name: ${name}, namespace: ${namespace}}, stringData: {token: old}}
+---${workloadManifest('Deployment', name, 'replicas: 1').replace(
+    /envFrom: .*/,
+    `env: [{name: TOKEN, valueFrom: {secretKeyRef: {name: ${name}, key: token}}}]}]}`,
+  )}`)
+  await cluster.kubectl(['rollout', 'status', `deployment/${name}`, '-n', namespace, '--timeout=60s'])
+  const secret: ObjectRef = { resource: { group: '', version: 'v1', resource: 'secrets' }, namespace, name }
+  const operation = { type: 'keys', set: { token: new TextEncoder().encode('new') } } as const
+  const { handlers } = app.engine
+  const plan = await handlers['operations.plan'](
+    { context: app.context, targets: [secret], operation },
+    signal,
+  )
+  const stream = handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
+  onTestFinished(() => stream.close())
+  let impact: Impact | undefined
+  await eventually('the forecast is done', () => {
+    impact = stream.nextValue() ?? impact
+    return impact?.state === 'done'
+  })
+  expect(impact?.notes).toMatchObject([{ code: 'restart', object: { ref: deployment(name) } }])
+  expect(phasesOf(await send(await addRestart(plan, name)))).toEqual(['done', 'done'])
+})
