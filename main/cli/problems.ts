@@ -57,19 +57,28 @@ async function rememberNamespace({ api, signal }: OpenedSource, namespace: strin
   }).catch(ignoreErrors())
 }
 
-/** Tells a user who cannot list Pods in the whole cluster which namespaces were checked, and how to add one. */
-async function printNamespaceHint(
+/** For a user who cannot list Pods in the whole cluster. */
+interface PodAccess {
+  readonly checked: readonly string[]
+  /** Namespaces that were not checked, although the user can list their Pods. */
+  readonly suggested: readonly string[]
+}
+
+async function findPodAccess(
   { api, signal }: OpenedSource,
   { unreadable }: ClusterProblems,
-): Promise<void> {
-  if (!unreadable.some(({ kind, error }) => kind === 'Pod' && error.kind === 'denied')) return
+): Promise<PodAccess | null> {
+  if (!unreadable.some(({ kind, error }) => kind === 'Pod' && error.kind === 'denied')) return null
   const known = api.session.knownNamespaces()
   const accessible = await findAccessibleNamespaces(api, await guessNamespaces(api, signal))
   const checked = accessible.filter(name => known.includes(name)).slice(0, maxFallbackNamespaces)
-  const suggested = accessible.filter(name => !checked.includes(name))
+  return { checked, suggested: accessible.filter(name => !checked.includes(name)) }
+}
+
+function printNamespaceHint({ checked, suggested }: PodAccess): void {
   const notes = [
     checked.length === 0
-      ? 'No namespace was checked. Pass -n with a namespace that you work in. Gatehouse remembers it.'
+      ? 'Pass -n with a namespace that you work in. Gatehouse remembers it.'
       : `Checked Pods in ${checked.join(', ')}. Pass -n to add a namespace. Gatehouse remembers it.`,
     ...(suggested.length === 0 ? [] : [`You can also list Pods in ${suggested.join(', ')}.`]),
   ]
@@ -118,7 +127,9 @@ async function printProblems(
   const [missing] = await findMissingNamespaces(source.api, names, source.signal)
   if (missing) throw new UsageError(`Namespace not found: “${missing}”. Check the spelling.`)
   const items = problems.map(problem => problemToJson(source.api, problem))
-  const summary = `${problems.length === 0 ? 'No problems found' : pluralize(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
+  const podAccess = namespace ? null : await findPodAccess(source, result)
+  const emptySummary = podAccess?.checked.length === 0 ? 'No namespace was checked' : 'No problems found'
+  const summary = `${problems.length === 0 ? emptySummary : pluralize(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
   console.log(
     output === 'json'
       ? JSON.stringify(
@@ -137,7 +148,7 @@ async function printProblems(
           .join('\n'),
   )
   printIncomplete(incomplete)
-  if (!namespace) await printNamespaceHint(source, result)
+  if (podAccess !== null) printNamespaceHint(podAccess)
   return problems.length > 0 ? 1 : incomplete.length > 0 ? 3 : 0
 }
 

@@ -67,7 +67,11 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   // Only failures have a root cause to look for. An intentional denial does not.
   const isFailure = denials.map(isMalfunction)
   const problems = isFailure.includes(true) ? await readProblems(source) : null
-  const incomplete = new Set(denials.length === 0 ? ['Error not recognized.'] : [])
+  const incomplete = new Set(
+    denials.length === 0
+      ? ['Error not recognized. Pass the text of an error, not the name of an object.']
+      : [],
+  )
   // Keyed by the text output, because kubectl repeats an error for each object.
   const causes = new Map<string, object>()
   const notes = new Set<string>()

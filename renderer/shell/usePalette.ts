@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
+import { findReportLink } from '#shared/admission/trace/denialSummary.ts'
 import {
   findBestMatches,
   getEnterDelayMs,
@@ -42,7 +43,8 @@ export function usePalette(source: PaletteItemOptions, run: (item: PaletteItem) 
   const [{ text, typedAt }, setInput] = useState({ text: '', typedAt: 0 })
   const [selection, setSelection] = useState<Selection | null>(null)
   const [isWaiting, setIsWaiting] = useState(false)
-  const pastedError = usePastedError(source.context, text.replaceAll('↵', '\n'))
+  const query = text.trim().startsWith('gatehouse://') ? '' : text
+  const pastedError = usePastedError(source.context, query.replaceAll('↵', '\n'))
   const commands = usePaletteItems(source, text)
   const canBeCommand = text.length <= maxCommandLength
   const commandMatches = useMemo(
@@ -51,7 +53,7 @@ export function usePalette(source: PaletteItemOptions, run: (item: PaletteItem) 
   )
   const isExact = isExactMatch(commandMatches[0], text)
   const delayMs = isWaiting ? 0 : isExact ? searchDelayAfterExactMatchMs : searchDelayMs
-  const search = useObjectSearch(source.context, pastedError === null ? text : '', delayMs)
+  const search = useObjectSearch(source.context, pastedError === null ? query : '', delayMs)
   const ranked = useMemo(
     () => findBestMatches([...commandMatches, ...search.items], text, maxItems),
     [commandMatches, search.items, text],
@@ -99,7 +101,7 @@ export function usePalette(source: PaletteItemOptions, run: (item: PaletteItem) 
     errorNotes: pastedError?.notes ?? null,
     isWaiting,
     setText: next => {
-      setInput({ text: next, typedAt: performance.now() })
+      setInput({ text: findReportLink(next) ?? next, typedAt: performance.now() })
       setSelection(null)
       setIsWaiting(false)
     },

@@ -37,7 +37,8 @@ async function editDeployment(namespace: string, name: string, from = '', to = '
 it('remembers the namespaces of problems, and folds the missing permissions into one line', async () => {
   expect(await gatehouse('problems')).toMatchObject({
     code: 3,
-    stderr: expect.stringContaining('No namespace was checked'),
+    stdout: expect.stringMatching(/^No namespace was checked/),
+    stderr: expect.stringContaining('Pass -n with a namespace'),
   })
   const { code, stdout, stderr } = await gatehouse('problems -n payments')
   expect([code, stdout]).toEqual([1, expect.stringContaining('Deployment payments/invoices')])

@@ -81,6 +81,11 @@ export function formatDenialReport(summary: DenialSummary, contextName: string, 
       maskQuotedSecrets(line).replace(localPathPattern, hiddenText).replace(tokenPattern, hiddenText),
     ),
     `Link: ${link}`,
-    'If your context has another name, open it in Gatehouse and paste the link into the search field.',
+    'If your context has another name, open it in Gatehouse and paste this text into the search field.',
   ].join('\n')
+}
+
+/** The link in a text from `formatDenialReport`. The last one counts, because a message can quote another. */
+export function findReportLink(text: string): string | null {
+  return [...text.matchAll(/\bLink: (gatehouse:\/\/[^\s↵]+)/g)].at(-1)?.[1] ?? null
 }

@@ -1,4 +1,5 @@
 import type { PodDryRun, Trace, Verdict } from '#shared/apiserver/request/types.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { findPossibleDenial } from './possibleDenial.ts'
 
 /**
@@ -72,7 +73,7 @@ export function explainPodOutcome(podTrace: Trace): string {
     ),
   ]
   if (names.length > 0) return `Depends on ${names.join(', ')}.`
-  return podTrace.gaps[0]?.message ?? unresolvedSteps[0]?.reason ?? ''
+  return explainForbidden(podTrace.gaps[0]?.message ?? unresolvedSteps[0]?.reason ?? '')
 }
 
 /** The response to the dry run of a Pod, and who sent it. */

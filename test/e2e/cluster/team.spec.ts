@@ -94,7 +94,7 @@ test('explains a denied deploy, and copies it for the platform team', async ({
 }) => {
   await openOverview()
   const localData = /127\.0\.0\.1|kubeconfig|token|\/home|laptop|\/c\/%2F/
-  let link = ''
+  let firstReport = ''
 
   await test.step('from the problem, in one action', async () => {
     const row = problemRows(page).filter({ hasText: 'invoices' })
@@ -104,7 +104,7 @@ test('explains a denied deploy, and copies it for the platform team', async ({
       /Request: .*Deployment payments\/invoices\nRule: .*Pod Security.*\nMessage: .*hostPath/,
     )
     expect(report).not.toMatch(localData)
-    link = /gatehouse:\/\/\S+/.exec(report)?.[0] ?? ''
+    firstReport = report
   })
 
   await test.step('from a pasted error, in three actions', async () => {
@@ -128,7 +128,7 @@ test('explains a denied deploy, and copies it for the platform team', async ({
 
   const verdict = activeView(page).getByRole('status', { name: 'Verdict' })
   await test.step('the link opens under another context name, and a dry run sends the Pod as the user', async () => {
-    await pasteError(page, link.replace(/\/c\/[^/]+/, '/c/production'))
+    await pasteError(page, firstReport.replace(/\/c\/[^/]+/, '/c/production'))
     await page.getByRole('option', { name: /^Open link/ }).click()
     await expect(page).toHaveURL(/deployments\/payments\/invoices\/admission$/)
     // The Namespace is read with get, so Pod Security is evaluated before any dry run.

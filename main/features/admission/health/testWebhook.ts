@@ -64,9 +64,9 @@ export async function testWebhook(
 }
 
 function classifyResult(
-  { name, failurePolicy, matchConditions, objectSelector }: Webhook,
+  { name, failurePolicy, matchConditions, objectSelector, timeoutSeconds }: Webhook,
   steps: readonly TraceStep[],
-  { allowed, message }: DryRunResponse,
+  { allowed, message, durationMs }: DryRunResponse,
   { calls = 0, failed = 0 }: Counts,
   allSteps: readonly TraceStep[],
 ): Result {
@@ -77,8 +77,11 @@ function classifyResult(
   if (parseFailedWebhookName(message) === name) return { outcome: 'failed', message: parseCallError(message) }
   if (message.includes(`admission webhook "${name}" denied the request`))
     return { outcome: 'passed', message }
-  if (failed > 0 && failed >= calls)
-    return { outcome: 'failed', message: 'API server metrics show that the test call failed' }
+  if (failed > 0 && failed >= calls) {
+    const hasTimedOut = durationMs >= timeoutSeconds.value * 1000
+    const cause = hasTimedOut ? `, probably at its timeout of ${timeoutSeconds.value} s` : ''
+    return { outcome: 'failed', message: `API server metrics show that the test call failed${cause}` }
+  }
   if (!allowed) return unknownResult(`Another step rejected the request: ${message}`)
   // An earlier mutation can change the fields that selectors and match conditions read.
   const readsObject = matchConditions.length + objectSelector.requirements.length > 0
