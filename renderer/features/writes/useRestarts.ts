@@ -27,6 +27,13 @@ function isRestartable({ code, object: { kind, ref } }: ForecastNote): boolean {
   return kindInfo({ group: ref.resource.group, kind }).operations?.includes('restart') === true
 }
 
+/** Leaves out the workloads that will not be restarted. */
+function withoutSkipped(consequence: Consequence, skippedKeys: ReadonlySet<string>): readonly Consequence[] {
+  const refs = consequence.refs.filter(({ ref }) => !skippedKeys.has(refKey(ref)))
+  const total = consequence.total - (consequence.refs.length - refs.length)
+  return total === 0 && consequence.total > 0 ? [] : [{ ...consequence, refs, total }]
+}
+
 /** The restarts that the selected steps of a plan need, according to their forecast. */
 export function useRestarts(
   plan: Plan,
@@ -46,10 +53,14 @@ export function useRestarts(
   )
   const hasSelection = restarts.length > 0
   const selected = new Set(hasSelection ? [...selectedChanges, ...restarts.map(({ index }) => index)] : [])
+  const consequences = restartPlan?.consequences.slice(plan.consequences.length) ?? []
+  const skippedKeys = new Set(
+    steps.flatMap(step => (step.ref && !restarts.includes(step) ? refKey(step.ref) : [])),
+  )
   return {
     ...{ notes, error, steps, selected, hasSelection },
     plan: restartPlan,
-    consequences: restartPlan?.consequences.slice(plan.consequences.length) ?? [],
+    consequences: consequences.flatMap(consequence => withoutSkipped(consequence, skippedKeys)),
     select: ({ title }, isSelected) =>
       setClearedTitles(titles => (isSelected ? titles.filter(other => other !== title) : [...titles, title])),
     forecast: useForecast(hasSelection ? restartPlan : null, selected, isFrozen),

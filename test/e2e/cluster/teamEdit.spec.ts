@@ -37,6 +37,14 @@ test('a developer changes a setting and restarts what reads it, in three actions
   await expect(review).not.toContainText(/forbidden/i)
   await expectAccessibleInBothThemes(page)
 
+  await test.step('the review describes only the selected restarts', async () => {
+    const restart = review.getByText('Deployment storefront needs a restart')
+    await expect(review).toContainText('Pods will be replaced')
+    await restart.click()
+    await expect(review).not.toContainText('Pods will be replaced')
+    await restart.click()
+  })
+
   await applyAndRestart.click()
   await expect(page.getByRole('list', { name: 'Results' }).getByRole('listitem')).toContainText([
     /^done.*ConfigMap shop\/storefront/,
