@@ -405,3 +405,21 @@ it('attributes a timeout to the called webhooks, or reports unknown if there are
   expect(steps.at(-1)?.reason).toContain('slow (timeout 30 s)')
   expect(mergeDryRun(trace([step({})]), timeout).trace.verdict).toBe('unknown')
 })
+
+it('does not attribute generated names or the status to a webhook', () => {
+  const pod = (suffix: string, ...sidecars: readonly string[]) => ({
+    kind: 'Pod',
+    metadata: { generateName: 'web-', name: `web-${suffix}` },
+    spec: {
+      containers: [
+        { name: 'app', volumeMounts: [{ name: `kube-api-access-${suffix}`, mountPath: '/token' }] },
+        ...sidecars.map(name => ({ name })),
+      ],
+    },
+  })
+  const returned = { ...pod('v6b2m', 'mesh-proxy'), status: { phase: 'Pending' } }
+  const predicted = trace([webhookStep('inject')], { objects: [pod('xxxxx')] })
+  const { steps, objects } = mergeDryRun(predicted, response({ object: returned })).trace
+  expect(objects[steps[0]?.change?.after ?? -1]).toEqual(pod('xxxxx', 'mesh-proxy'))
+  expect(objects.at(-1)).toEqual(returned)
+})

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges, withoutServerFields } from '#shared/diff/index.ts'
 import type { WebhookCallReport } from '#shared/ipc/index.ts'
@@ -58,16 +59,19 @@ function applyReturnedObject(
   const predicted = trace.objects.at(-1) ?? null
   if (object === null || predicted === null) return { steps, objects: trace.objects, check: 'unchecked' }
   const fields = findDifferingFields(predicted, object)
-  const objects = [...trace.objects, omitServerMetadata(object, predicted)]
-  if (fields.length === 0) return { steps, objects, check: 'same' }
+  const returned = omitServerMetadata(object, predicted)
+  if (fields.length === 0) return { steps, objects: [...trace.objects, returned], check: 'same' }
   const check = 'different'
   const mutatorIndexes = trace.steps.flatMap((step, index) => (hasUnknownMutation(step) ? [index] : []))
   const change = { before: trace.objects.length - 1, after: trace.objects.length }
   const [firstIndex] = mutatorIndexes
   if (firstIndex === undefined) {
     differences.push(`The dry run returned different values than predicted for ${formatFields(fields)}.`)
-    return { steps, objects, check }
+    return { steps, objects: [...trace.objects, returned], check }
   }
+  // The step's change ends at `mutated`, so that it excludes what the API server generates.
+  const mutated = withPredictedServerValues(returned, predicted)
+  const objects = [...trace.objects, mutated, ...(isDeepStrictEqual(mutated, returned) ? [] : [returned])]
   // A webhook that Gatehouse called after an unknown mutation may have seen a different object.
   const uncertainCalls = trace.steps.filter(step => step.isDirectCall && step.certainty === 'unknown')
   if (mutatorIndexes.length === 1 && uncertainCalls.length === 0) {
@@ -98,6 +102,19 @@ export function findDifferingFields(predicted: JsonObject, actual: JsonObject): 
   const before = normalize(predicted)
   const after = withPlaceholderSuffix(normalize(actual), collectGeneratedPrefixes(before, new Set()))
   return listChanges(compare(before, after)).map(({ path }) => formatPath(path))
+}
+
+/** Replaces the status and the random suffixes of names with those of the prediction. */
+function withPredictedServerValues(
+  { status: _status, ...object }: JsonObject,
+  predicted: JsonObject,
+): JsonObject {
+  const { status } = predicted
+  const normalized = withPlaceholderSuffix(
+    object,
+    collectGeneratedPrefixes(predicted, new Set()),
+  ) as JsonObject
+  return status === undefined ? normalized : { ...normalized, status }
 }
 
 /** The placeholder for the random suffix of a generated name. */
