@@ -29,11 +29,18 @@ export function ObjectLines({ lines, object, steps, marks, showDefaults }: Objec
   const containerRef = useRef<HTMLDivElement>(null)
   const lineMarks = useMemo(() => getLineMarks(lines, object, marks), [lines, object, marks])
   const rows = useMemo(() => {
+    // Built-in changes would push violations, and the changes of policies and webhooks, out of view.
+    const foldsBuiltIns =
+      lineMarks.size > 0 ||
+      lines.some(line => {
+        const step = steps[line.step ?? -1]
+        return step !== undefined && isPolicyOrWebhook(step)
+      })
     const staysUnfolded = (line: DiffLine, index: number): boolean => {
       const step = steps[line.step ?? -1]
       if (lineMarks.has(index)) return true
       if (step === undefined) return false
-      return showDefaults || (lineMarks.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
+      return showDefaults || (foldsBuiltIns ? isPolicyOrWebhook(step) : step.phase !== 'schema')
     }
     return foldLines(lines, staysUnfolded).flatMap(({ type, from, to }) =>
       type === 'fold' && !expandedFolds.has(from)
