@@ -1,13 +1,15 @@
 import { type ReactNode, useState } from 'react'
-import { Loading, Select } from '#renderer/components/ui/index.ts'
+import { Banner, Loading, Select } from '#renderer/components/ui/index.ts'
 import type { ContextProps, ObjectProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { type AdmissionQuery, defaultAdmissionQuery, urlFor } from '#renderer/routing/index.ts'
 import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
+import { printYaml } from '#shared/diff/index.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
-import { type ContextId, type ObjectRef, toRef } from '#shared/kube/index.ts'
+import { type ContextId, type KubeObject, type ObjectRef, toRef } from '#shared/kube/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
+import { getOriginalPod } from './originalPod.ts'
 import { TraceResult } from './TraceResult.tsx'
 import { useTraceRequest } from './useTraceRequest.ts'
 
@@ -17,7 +19,7 @@ const operations = [
   { id: 'DELETE', label: 'delete', detail: 'Nothing is deleted' },
 ] as const
 const podOperations = [
-  { id: 'CREATE', label: 'create', detail: 'As its controller would create it now' },
+  { id: 'CREATE', label: 'create', detail: 'As it would be created now' },
   ...operations.filter(({ id }) => id !== 'CREATE'),
 ] as const
 
@@ -27,7 +29,9 @@ export function AdmissionTab({ context, objectRef }: ObjectProps): ReactNode {
   const [selected, setSelected] = useState<AdmissionQuery['operation'] | null>(null)
   const operation = selected ?? (isPod ? 'CREATE' : 'UPDATE')
   const isPodCreation = isPod && operation === 'CREATE'
-  const owner = useTemplateOwner(context, isPodCreation ? objectRef : null)
+  const podRef = isPodCreation ? objectRef : null
+  const pod = useStream('objects.watch', podRef && { context, ref: podRef }).value?.object
+  const owner = useTemplateOwner(context, podRef, pod)
   const select = (
     <Select
       label="Operation"
@@ -37,29 +41,53 @@ export function AdmissionTab({ context, objectRef }: ObjectProps): ReactNode {
     />
   )
   if (owner === 'loading') return <Loading />
-  // The trace of a workload includes the Pod that its controller would create.
-  const target = owner === null ? { ...objectRef, operation } : { ...owner.ref, operation: 'UPDATE' as const }
+  const query: AdmissionQuery = {
+    ...defaultAdmissionQuery,
+    ...objectRef,
+    operation,
+    object: { type: 'stored' },
+  }
+  const source = isPodCreation ? getPodSource(context, query, pod, owner) : { query, hint: null }
   return (
-    <StoredTrace
-      context={context}
-      query={{ ...defaultAdmissionQuery, ...target, object: { type: 'stored' } }}
-      isForPod={owner !== null}
-    >
+    <ObjectTrace context={context} query={source.query} isForPod={owner !== null}>
       {select}
-      {owner !== null && (
-        <span className="hint-text">
-          From the current template of{' '}
-          <a href={urlFor.object(context, owner.ref)}>{`${owner.kind} ${owner.ref.name}`}</a>
-        </span>
-      )}
-      {isPodCreation && owner === null && (
-        <span className="hint-text">No readable template. This Pod already has the changes of webhooks.</span>
-      )}
-    </StoredTrace>
+      {source.hint !== null && <span className="hint-text">{source.hint}</span>}
+    </ObjectTrace>
   )
 }
 
-interface StoredTraceProps extends ContextProps {
+interface PodSource {
+  readonly query: AdmissionQuery
+  readonly hint: ReactNode
+}
+
+/** The request that creates a Pod. Never the stored Pod, which admission would mutate a second time. */
+function getPodSource(
+  context: ContextId,
+  query: AdmissionQuery,
+  pod: KubeObject | null | undefined,
+  owner: TemplateOwner | null,
+): PodSource {
+  if (owner !== null)
+    return {
+      // The trace of a workload includes the Pod that its controller would create.
+      query: { ...query, ...owner.ref, operation: 'UPDATE' },
+      hint: (
+        <>
+          From the current template of{' '}
+          <a href={urlFor.object(context, owner.ref)}>{`${owner.kind} ${owner.ref.name}`}</a>
+        </>
+      ),
+    }
+  const original = pod ? getOriginalPod(pod) : null
+  if (original === null) return { query: { ...query, name: '', object: { type: 'unknown' } }, hint: null }
+  return {
+    query: { ...query, object: { type: 'text', text: printYaml(original) } },
+    hint: 'From the last kubectl apply, with a generated name',
+  }
+}
+
+interface ObjectTraceProps extends ContextProps {
   readonly query: AdmissionQuery
   /** Shows the Pod of the workload that `query` names. */
   readonly isForPod: boolean
@@ -67,7 +95,7 @@ interface StoredTraceProps extends ContextProps {
   readonly children: ReactNode
 }
 
-function StoredTrace({ context, query, isForPod, children }: StoredTraceProps): ReactNode {
+function ObjectTrace({ context, query, isForPod, children }: ObjectTraceProps): ReactNode {
   const request = useTraceRequest(context, query)
   const { resolved, trace, dryRun } = request
   // If a write of the workload is denied, its trace has no Pod.
@@ -79,20 +107,28 @@ function StoredTrace({ context, query, isForPod, children }: StoredTraceProps): 
   const podTrace = trace?.pods ?? (value?.state === 'traced' ? value.trace : null)
   // A dry run sends the workload too, so its result shows both.
   const shown = isForPod && dryRun.result === null ? { ...request, trace: podTrace } : request
+  const isOriginalUnknown = query.object.type === 'unknown'
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
         {children}
         <span className={viewStyles.gap} />
         <a href={urlFor.trace(context, query)}>Open in Trace</a>
-        <DryRunButton context={context} request={request} />
+        {!isOriginalUnknown && <DryRunButton context={context} request={request} />}
       </div>
+      {isOriginalUnknown && (
+        <Banner tone="unknown">
+          The original Pod is unknown: it has no readable owner template and no original manifest from kubectl
+          apply. These steps can match a new Pod in this namespace.
+        </Banner>
+      )}
       <TraceResult
         context={context}
         request={shown}
         resetKey={`${query.operation} ${query.name}`}
         text={null}
         isPodFirst={isForPod}
+        kindOnlyHint="To see what each step changes, paste the Pod’s original manifest in Trace."
       />
     </div>
   )
@@ -104,8 +140,11 @@ interface TemplateOwner {
 }
 
 /** The workload whose template a Pod was made from. Null if there is none, or it cannot be read. */
-function useTemplateOwner(context: ContextId, podRef: ObjectRef | null): TemplateOwner | 'loading' | null {
-  const pod = useStream('objects.watch', podRef && { context, ref: podRef }).value?.object
+function useTemplateOwner(
+  context: ContextId,
+  podRef: ObjectRef | null,
+  pod: KubeObject | null | undefined,
+): TemplateOwner | 'loading' | null {
   const discovery = useDiscovery(context)
   const owner = pod && mainOwner(pod)
   const info = discovery?.resources.find(

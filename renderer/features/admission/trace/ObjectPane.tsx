@@ -17,10 +17,11 @@ interface ObjectPaneProps {
   readonly editor: ManifestEditorState
   /** True if the user selected a kind to trace, but no object. */
   readonly isKindOnly: boolean
+  readonly kindOnlyHint: string
 }
 
 /** The object after mutation, or the editor for its manifest. */
-export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
+export function ObjectPane({ model, editor, isKindOnly, kindOnlyHint }: ObjectPaneProps) {
   const { selectedIndex, marks, manifestMarks } = model
   const { manifest, isEditing, focusCount } = editor
   const trace = isKindOnly ? null : model.activeTrace
@@ -48,7 +49,7 @@ export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
       ) : (
         <p className={styles.empty}>
           {trace === null
-            ? isKindOnly && 'To trace an object, select it in the Name menu.'
+            ? isKindOnly && kindOnlyHint
             : 'This request has no object. Policies and webhooks see the existing object as oldObject.'}
         </p>
       )}

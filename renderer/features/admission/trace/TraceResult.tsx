@@ -22,6 +22,8 @@ interface TraceResultProps extends RequestProps {
   readonly text: string | null
   /** Starts on the Pod's tab if the object is a workload. */
   readonly isPodFirst?: boolean
+  /** Shown in place of the object if the trace is for a kind. */
+  readonly kindOnlyHint?: string
   /** Receives typed and pasted manifests. Absent if the object cannot be replaced. */
   readonly onTextChange?: (text: string) => void
 }
@@ -33,6 +35,7 @@ export function TraceResult({
   resetKey,
   text,
   isPodFirst,
+  kindOnlyHint = 'To trace an object, select it in the Name menu.',
   onTextChange,
 }: TraceResultProps) {
   const { trace, discovery, resolved, state, dryRun, isKindOnly } = request
@@ -99,7 +102,9 @@ export function TraceResult({
           label="Resize object pane"
           initialPercent={46}
           first={stepList || <TracePlaceholder request={request} />}
-          second={<ObjectPane model={model} editor={editor} isKindOnly={isKindOnly} />}
+          second={
+            <ObjectPane model={model} editor={editor} isKindOnly={isKindOnly} kindOnlyHint={kindOnlyHint} />
+          }
         />
       </div>
     </div>
