@@ -8,6 +8,7 @@ import {
   type PrometheusService,
   type PrometheusState,
 } from '#shared/ipc/index.ts'
+import { parseForbidden } from '#shared/rbac/forbidden.ts'
 import { useCurrentObject } from '../../currentObject.ts'
 
 const rangeLabels: Readonly<Record<HistoryRange, string>> = {
@@ -49,6 +50,8 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
         </p>
       )
     case 'unreadable':
+      // Prometheus is optional, and a user with a few namespaces cannot search the cluster for it.
+      if (parseForbidden(prometheus.error.message) !== null) return null
       return <p className="help-text">{`Could not search for Prometheus: ${prometheus.error.message}`}</p>
     case 'found':
       return <ConnectionBar {...prometheus} />
