@@ -5,8 +5,8 @@ import { ProblemRow } from '#renderer/components/problems/ProblemRow.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { formatAddress, urlFor } from '#renderer/routing/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
-import { healthTone } from '#shared/kinds/index.ts'
-import { isEqual } from '#shared/kube/index.ts'
+import { healthTone, kindInfoForResource } from '#shared/kinds/index.ts'
+import { isEqual, type ObjectRef } from '#shared/kube/index.ts'
 import { CardLink } from './Card.tsx'
 
 interface CurrentProblemRowProps extends ContextProps {
@@ -22,6 +22,14 @@ const stateLabels: Readonly<Record<ClusterProblem['state'], string>> = {
 /** The codes of problems that are denied requests. */
 const denialCodes: readonly string[] = ['policy', 'webhook', 'podSecurity', 'quota', 'limitRange']
 
+/** The codes of problems that a container's logs can explain. */
+const logCodes: readonly string[] = ['crash', 'probe', 'memory']
+
+function findLogsRef({ code, responsibleObject: { ref } }: ClusterProblem): ObjectRef | null {
+  if (ref === null || !logCodes.includes(code)) return null
+  return kindInfoForResource(ref.resource)?.streamActions?.includes('logs') ? ref : null
+}
+
 /** Offered to a user who cannot read the rules. The link traces the object whose controller was denied. */
 function ReportButton({ context, problem }: CurrentProblemRowProps): ReactNode {
   const { title, detail, affected } = problem
@@ -34,13 +42,14 @@ function ReportButton({ context, problem }: CurrentProblemRowProps): ReactNode {
   )
 }
 
-/** A problem that the cluster has now, with links to its finding, recent changes and map. */
+/** A problem that the cluster has now, with links to its logs, finding, recent changes and map. */
 export const CurrentProblemRow = memo(function CurrentProblemRow({
   context,
   problem,
 }: CurrentProblemRowProps): ReactNode {
   const { id, state, finding, affected } = problem
   const firstAffectedRef = affected.find(({ ref }) => ref !== null)?.ref
+  const logsRef = findLogsRef(problem)
   return (
     <ProblemRow
       context={context}
@@ -49,6 +58,7 @@ export const CurrentProblemRow = memo(function CurrentProblemRow({
       actions={
         <span className="row">
           {denialCodes.includes(problem.code) && <ReportButton context={context} problem={problem} />}
+          {logsRef && <CardLink to={urlFor.object(context, logsRef, 'logs')}>Logs</CardLink>}
           {finding !== '' && <CardLink to={urlFor.findings(context, finding)}>Finding</CardLink>}
           <CardLink to={formatAddress({ view: 'timeline', context, since: '', problem: id })}>
             Changes

@@ -77,12 +77,8 @@ test('gets from the first start to the applications, their problems and a crash'
     await expect(selector(page)).toHaveAccessibleName('Namespaces: shop')
   })
 
-  await test.step('shows why a Pod crashes after two actions', async () => {
-    await problemRows(page)
-      .getByRole('link', { name: /checkout/ })
-      .first()
-      .click()
-    await activeView(page).getByRole('tab', { name: 'Logs' }).click()
+  await test.step('shows why a Pod crashes after one action', async () => {
+    await problemRows(page).getByRole('link', { name: 'Logs' }).click()
     await expect(activeView(page)).toContainText('cannot reach the ledger database')
   })
 })
