@@ -13,7 +13,7 @@ export interface KeyListItem {
 export interface KeyListProps {
   readonly keys: readonly KeyListItem[]
   readonly selectedKey: string | null
-  readonly onSelect: (key: string) => void
+  readonly onSelect: (key: string, input: 'keyboard' | 'pointer') => void
   /** In pixels. */
   readonly rowHeight: number
   /** Must set the list's height and position. */
@@ -39,7 +39,7 @@ export function KeyList({ keys, selectedKey, onSelect, rowHeight, className = ''
     const entry = next === undefined ? undefined : keys[next]
     if (entry === undefined) return
     event.preventDefault()
-    onSelect(entry.key)
+    onSelect(entry.key, 'keyboard')
   }
   return (
     <div
@@ -67,7 +67,7 @@ export function KeyList({ keys, selectedKey, onSelect, rowHeight, className = ''
               aria-posinset={item.index + 1}
               className={styles.line}
               style={{ transform: `translateY(${item.start}px)`, height: rowHeight }}
-              onClick={() => onSelect(entry.key)}
+              onClick={() => onSelect(entry.key, 'pointer')}
             >
               <span className={`truncated mono grow ${entry.isRemoved === true ? styles.removed : ''}`}>
                 {entry.key === '' ? '(empty key)' : entry.key}

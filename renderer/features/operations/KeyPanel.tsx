@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { announce, Button, copyText, TextField } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
@@ -14,6 +14,8 @@ import { type DataKeyRef, SaveKeyForm } from './SaveKeyForm.tsx'
 export interface KeyPanelProps {
   readonly keyRef: DataKeyRef
   readonly row: KeyRow
+  /** Focuses a ConfigMap's value, or the button that reveals a Secret's. */
+  readonly autoFocus: boolean
   /** The pending value. Null if the key is unchanged or removed. */
   readonly pendingValue: ValueBytes | null
   readonly validateName: (key: string) => string | null
@@ -24,10 +26,11 @@ export interface KeyPanelProps {
   readonly onRename: (to: string, bytes: ValueBytes) => void
 }
 
-/** The editor and actions for one ConfigMap or Secret key. The value is loaded only on demand. */
+/** The editor and actions for one ConfigMap or Secret key. A Secret's value is loaded only on demand. */
 export function KeyPanel({
   keyRef,
   row,
+  autoFocus,
   pendingValue,
   validateName,
   onSet,
@@ -36,9 +39,11 @@ export function KeyPanel({
   onRename,
 }: KeyPanelProps) {
   const { key } = keyRef
+  const isSecret = keyRef.ref.resource.resource !== 'configmaps'
   const [loadedValue, setLoadedValue] = useState<ValueBytes | null>(null)
   const [isRevealed, setIsRevealed] = useState(row.state === 'added' && row.bytes === 0)
   const [isSaveFormOpen, setIsSaveFormOpen] = useState(false)
+  const [isRenaming, setIsRenaming] = useState(false)
   const [name, setName] = useState(key)
   const [loadError, setLoadError] = useState<string | null>(null)
   const bytes = pendingValue ?? loadedValue
@@ -54,6 +59,11 @@ export function KeyPanel({
       return null
     }
   }
+  const needsValue = !isSecret && row.state === 'unchanged' && loadedValue === null
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the panel is mounted for one key
+  useEffect(() => {
+    if (needsValue) void loadValue()
+  }, [needsValue])
   const reveal = async () => setIsRevealed((await loadValue()) !== null)
   const copy = async () => {
     const value = await loadValue()
@@ -68,6 +78,7 @@ export function KeyPanel({
   }
   const revert = () => {
     setIsRevealed(false)
+    setLoadedValue(null)
     onRevert()
   }
   if (row.state === 'removed')
@@ -87,12 +98,18 @@ export function KeyPanel({
     <fieldset className={styles.form}>
       <legend>{key}</legend>
       <div className={styles.row}>
-        {!isRevealed && <Button onPress={() => void reveal()}>Reveal and edit</Button>}
+        {isSecret && !isRevealed && (
+          <Button autoFocus={autoFocus} onPress={() => void reveal()}>
+            Reveal and edit
+          </Button>
+        )}
+        {needsValue && loadError !== null && <Button onPress={() => void loadValue()}>Retry</Button>}
         <FileButton label={`Load file for key ${key}`} onFile={onSet} setError={setLoadError}>
           Load file…
         </FileButton>
         <Button onPress={() => void copy()}>Copy</Button>
         {row.state === 'unchanged' && <Button onPress={() => setIsSaveFormOpen(true)}>Save as file…</Button>}
+        {!isRenaming && <Button onPress={() => setIsRenaming(true)}>Rename…</Button>}
         <Button label={`Remove ${key}`} onPress={() => (row.state === 'added' ? revert() : onSet(null))}>
           Remove
         </Button>
@@ -107,21 +124,26 @@ export function KeyPanel({
           {loadError}
         </p>
       )}
-      {isRevealed && bytes !== null && <ValueEditor name={key} bytes={bytes} onSet={onSet} />}
+      {(isRevealed || !isSecret) && bytes !== null && (
+        <ValueEditor name={key} bytes={bytes} autoFocus={isRevealed || autoFocus} onSet={onSet} />
+      )}
       {isSaveFormOpen && <SaveKeyForm keyRef={keyRef} onClose={() => setIsSaveFormOpen(false)} />}
-      <div className={styles.row}>
-        <TextField
-          label="Name"
-          value={name}
-          isMono
-          onChange={setName}
-          onSubmit={() => void rename()}
-          error={nameError ?? undefined}
-        />
-        <Button isDisabled={name === key || validateName(name) !== null} onPress={() => void rename()}>
-          Rename
-        </Button>
-      </div>
+      {isRenaming && (
+        <div className={styles.row}>
+          <TextField
+            label="Key name"
+            autoFocus
+            value={name}
+            isMono
+            onChange={setName}
+            onSubmit={() => void rename()}
+            error={nameError ?? undefined}
+          />
+          <Button isDisabled={name === key || validateName(name) !== null} onPress={() => void rename()}>
+            Rename
+          </Button>
+        </div>
+      )}
     </fieldset>
   )
 }
@@ -131,10 +153,11 @@ const maxHexBytes = 4096
 interface ValueEditorProps {
   readonly name: string
   readonly bytes: ValueBytes
+  readonly autoFocus: boolean
   readonly onSet: (bytes: ValueBytes) => void
 }
 
-function ValueEditor({ name, bytes, onSet }: ValueEditorProps) {
+function ValueEditor({ name, bytes, autoFocus, onSet }: ValueEditorProps) {
   const text = decodeUtf8(bytes)
   if (text === null)
     return (
@@ -159,7 +182,7 @@ function ValueEditor({ name, bytes, onSet }: ValueEditorProps) {
         value={normalizeLineEndings(text)}
         spellCheck={false}
         // biome-ignore lint/a11y/noAutofocus: the user has just opened this editor
-        autoFocus
+        autoFocus={autoFocus}
         onChange={({ target }) => onSet(new TextEncoder().encode(restoreLineEndings(text, target.value)))}
       />
       {lineEndings.size > 1 && (

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { getShownDataKey } from '#renderer/components/panels/shownDataKey.ts'
 import {
   Button,
   EmptyState,
@@ -22,7 +23,7 @@ import styles from './Operations.module.css'
 /** The filter is shown above this number of keys. */
 const filterThreshold = 10
 
-/** Edits the keys of a ConfigMap or Secret. Each value is loaded only on demand. */
+/** Edits the keys of a ConfigMap or Secret. Opens on the key that Summary shows, or on the first key. */
 export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
   const [ref] = request.targets
   const {
@@ -31,7 +32,9 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
     refetch,
   } = useCall('operations.keys', ref === undefined ? null : { context: request.context, ref })
   const [filter, setFilter] = useState('')
-  const [selectedKey, setSelectedKey] = useState<string | null>(null)
+  const [selectedKey, setSelectedKey] = useState(() => (ref ? getShownDataKey(request.context, ref) : null))
+  // Arrow keys and typing in another field keep the focus where it is.
+  const [focusesValue, setFocusesValue] = useState(true)
   const [loadedValues] = useState(() => new Map<string, ValueBytes>())
   if (error !== null) return <ErrorState title="Could not load keys" error={error} onRetry={refetch} />
   if (existingKeys === null || ref === undefined) return <EmptyState title="Loading…" />
@@ -44,19 +47,32 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
     })
   const allRows = buildKeyRows(existingKeys, changes)
   const visibleRows = allRows.filter(({ key }) => key.toLowerCase().includes(filter.toLowerCase()))
-  const row = allRows.find(({ key }) => key === selectedKey)
+  const row = allRows.find(({ key }) => key === selectedKey) ?? allRows[0]
   const validateName = (key: string) =>
     allRows.some(item => item.key === key) ? 'This key already exists.' : validateDataKey(key)
   const add = (key: string, bytes: ValueBytes) => {
     updateChanges(withChange(changes, key, bytes))
     setFilter('')
     setSelectedKey(key)
+    setFocusesValue(true)
   }
   return (
     <>
-      <AddKey validate={validateName} onAdd={add} />
+      <AddKey
+        validate={validateName}
+        autoFocus={allRows.length === 0}
+        onType={() => setFocusesValue(false)}
+        onAdd={add}
+      />
       {allRows.length > filterThreshold && (
-        <FilterField label="Filter keys" value={filter} onChange={setFilter} />
+        <FilterField
+          label="Filter keys"
+          value={filter}
+          onChange={text => {
+            setFilter(text)
+            setFocusesValue(false)
+          }}
+        />
       )}
       {visibleRows.length === 0 ? (
         <p className="hint-text">{allRows.length === 0 ? 'No keys.' : 'No matching keys.'}</p>
@@ -67,8 +83,11 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
             detail: describeKey(row),
             isRemoved: row.state === 'removed',
           }))}
-          selectedKey={selectedKey}
-          onSelect={setSelectedKey}
+          selectedKey={row?.key ?? null}
+          onSelect={(key, input) => {
+            setSelectedKey(key)
+            setFocusesValue(input === 'pointer')
+          }}
           rowHeight={28}
           className={keyStyles.keys}
         />
@@ -82,6 +101,7 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
           key={row.key}
           keyRef={{ context: request.context, ref, key: row.key }}
           row={row}
+          autoFocus={focusesValue}
           pendingValue={ownValue(changes, row.key) ?? null}
           validateName={validateName}
           onRead={bytes => loadedValues.set(row.key, bytes)}
@@ -102,10 +122,12 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
 
 interface AddKeyProps {
   readonly validate: (key: string) => string | null
+  readonly autoFocus: boolean
+  readonly onType: () => void
   readonly onAdd: (key: string, bytes: ValueBytes) => void
 }
 
-function AddKey({ validate, onAdd }: AddKeyProps) {
+function AddKey({ validate, autoFocus, onType, onAdd }: AddKeyProps) {
   const [key, setKey] = useState('')
   const [fileError, setFileError] = useState<string | null>(null)
   const nameError = validate(key)
@@ -129,8 +151,11 @@ function AddKey({ validate, onAdd }: AddKeyProps) {
           label="New key"
           value={key}
           isMono
-          autoFocus
-          onChange={setKey}
+          autoFocus={autoFocus}
+          onChange={text => {
+            setKey(text)
+            onType()
+          }}
           onSubmit={add}
           error={key === '' ? undefined : (nameError ?? undefined)}
         />

@@ -170,7 +170,6 @@ test('edits one of 5,500 keys responsively, and reports missing permissions up f
   expect(await page.getByRole('option').count()).toBeLessThan(40)
   await measureStep('filter', 1000, () => page.getByLabel('Filter keys').fill('5499'), '1 of 5,500')
   await page.getByRole('option').click()
-  await page.getByRole('button', { name: 'Reveal and edit' }).click()
   await page.getByLabel('Value of key-5499').fill('changed')
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog')).toContainText('Select Cancel to discard them')

@@ -84,7 +84,8 @@ test('prepares edits and deletions in dialogs', async ({ page, open }) => {
     await page.getByRole('button', { name: 'Edit keys…' }).click()
     const dialog = page.getByRole('dialog', { name: /^Keys of / })
     const newKeyField = dialog.getByRole('textbox', { name: 'New key' })
-    await expect(newKeyField).toBeFocused()
+    await expect(dialog.getByRole('textbox', { name: /^Value of / })).toBeFocused()
+    await newKeyField.click()
     await page.keyboard.type('mixed.txt')
     await page.keyboard.press('Enter')
     await dialog.getByRole('button', { name: 'Remove mixed.txt' }).waitFor()
@@ -99,10 +100,10 @@ test('prepares edits and deletions in dialogs', async ({ page, open }) => {
       mimeType: 'application/octet-stream',
       buffer: Buffer.from([0, 255, 254, 65]),
     })
-    await dialog.getByRole('button', { name: 'Reveal and edit' }).click()
     await expect(dialog.getByText('00 ff fe 41')).toBeVisible()
     await expectAccessible(page)
-    await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill('blob2.bin')
+    await dialog.getByRole('button', { name: 'Rename…' }).click()
+    await dialog.getByRole('textbox', { name: 'Key name' }).fill('blob2.bin')
     await dialog.getByRole('button', { name: 'Rename' }).click()
     await expect(dialog.getByRole('option', { name: /^blob2\.bin 4 bytes/ })).toBeVisible()
     await expect(dialog.getByRole('option', { name: /^blob\.bin/ })).toHaveCount(0)

@@ -1,6 +1,8 @@
 import { useState } from 'react'
+import { useShownDataKey } from '#renderer/components/panels/shownDataKey.ts'
 import { FilterField, KeyList, Section } from '#renderer/components/ui/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
+import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
 import { tryDecodeBase64 } from './bytes.ts'
 import { DataValue } from './DataValue.tsx'
@@ -17,6 +19,8 @@ export function DataSection({ entries }: { readonly entries: readonly DataEntry[
   const query = filter.toLowerCase()
   const matching = entries.filter(entry => entry.key.toLowerCase().includes(query))
   const entry = matching.find(({ key }) => key === selectedKey) ?? matching[0]
+  const { context, ref } = useCurrentObject()
+  useShownDataKey(context, ref, entry?.key)
   return (
     <Section
       title="Data"
