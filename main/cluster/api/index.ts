@@ -5,6 +5,7 @@
 export { getRequestBudget } from './budget.ts'
 export { createApi, isAllowed, listObjects, type ResourceAttributes, readUpTo } from './client.ts'
 export { Contexts, type ContextsDependencies, contextHandlers } from './contexts.ts'
+export { isDryRunRejection } from './dryRunRejection.ts'
 export { findAccessibleNamespaces, guessNamespaces } from './findNamespaces.ts'
 export { getJson } from './getJson.ts'
 export { resourceHandlers } from './handlers.ts'

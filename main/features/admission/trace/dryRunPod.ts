@@ -1,6 +1,6 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
-import type { PodDryRun, Trace } from '#shared/apiserver/request/types.ts'
+import type { PodDryRun, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
@@ -20,9 +20,35 @@ interface Workload {
 const inconclusivePattern =
   /already exists|cannot create resource "pods"|does not support dry run|cannot set blockOwnerDeletion/
 
+interface SentPod {
+  readonly response: DryRunResponse
+  /** False if the Pod was sent as the user. */
+  readonly isController: boolean
+}
+
 /**
- * Confirms the predicted trace of a workload's Pod with a dry run as the controller, or as the user if the user
- * may not impersonate the controller or its role is missing. Keeps the prediction if neither is possible.
+ * Sends a dry run of a Pod as its controller, or as the user if the user may not impersonate the controller or
+ * its role is missing.
+ * @throws AppError if the API server gives no verdict
+ */
+export async function sendPod(
+  api: ApiClient,
+  request: TraceRequest,
+  user: TraceQuery['user'],
+  signal: AbortSignal,
+): Promise<SentPod> {
+  const controller = { username: request.user.username, groups: [] }
+  const impersonated = await dryRun(api, request, controller, signal).catch(error =>
+    isAppError(error) && isImpersonationForbidden(error.body) ? null : Promise.reject(error),
+  )
+  return impersonated === null || impersonated.message.includes('cannot create resource "pods"')
+    ? { response: await dryRun(api, request, user, signal), isController: false }
+    : { response: impersonated, isController: true }
+}
+
+/**
+ * Confirms the predicted trace of a workload's Pod with a dry run. Keeps the prediction if the dry run is
+ * inconclusive.
  */
 export async function dryRunPod(
   api: ApiClient,
@@ -39,13 +65,9 @@ export async function dryRunPod(
   }
   const controller = request.user.username
   try {
-    const impersonated = await dryRun(api, request, { username: controller, groups: [] }, signal).catch(
-      error => (isAppError(error) && isImpersonationForbidden(error.body) ? null : Promise.reject(error)),
-    )
-    const asController = impersonated?.message.includes('cannot create resource "pods"') ? null : impersonated
-    const response = asController ?? (await dryRun(api, request, workload.user, signal))
+    const { response, isController } = await sendPod(api, request, workload.user, signal)
     if (inconclusivePattern.test(response.message)) return markUnconfirmed(response.message)
-    if (asController !== null) return mergeDryRun(predicted, response)
+    if (isController) return mergeDryRun(predicted, response)
     return mergeUserDryRun(predicted, response, { sender: workload.sender || 'the current user', controller })
   } catch (error) {
     if (!isAppError(error) || isCanceled(error)) throw error

@@ -1,9 +1,11 @@
 import { type ApiClient, getJson } from '#main/cluster/api/index.ts'
 import { buildDryRunDeleteBody } from '#main/cluster/session/index.ts'
-import { type AppErrorBody, appError, ignoreErrors } from '#shared/errors/index.ts'
+import { appError, ignoreErrors } from '#shared/errors/index.ts'
 import { isMapping, type KubeObject, parseJsonExact } from '#shared/kube/index.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { parseRequestPath } from './request.ts'
+
+export { isDryRunRejection } from '#main/cluster/api/index.ts'
 
 export interface DryRunResult {
   /** Null for a deletion, or if the response is not a Kubernetes object. */
@@ -37,12 +39,6 @@ export async function sendDryRun(
   })
   const value = await response.json(parseJsonExact)
   return { result: isDeletion || !isKubeObject(value) ? null : value, warnings: response.warnings }
-}
-
-/** Whether a webhook rejected a request for being a dry run. The API server reports this only in the message. */
-export function isDryRunRejection({ message }: AppErrorBody): boolean {
-  const reason = /admission webhook "[^"]*" (.*)/s.exec(message)?.[1] ?? ''
-  return /(?<![\w"'/.-])dry[ -]?runs?(?![\w"'/-])/i.test(reason)
 }
 
 function parseDeleteOptions(body: string | Uint8Array | undefined): Readonly<Record<string, unknown>> {
