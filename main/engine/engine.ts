@@ -91,7 +91,8 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const writeServices = createWriteServices(services, objects, traces)
   const helm = createHelm(services)
   const views = createViewHandlers(services, traces, helm, streams.openPort)
-  const forecastDeps = { ...services, openAdmission: createAdmissionSessions(services) }
+  const openAdmission = createAdmissionSessions(services, options.requestLimit === undefined)
+  const forecastDeps = { ...services, openAdmission }
   const upgrade = createUpgrade({
     ...services,
     views,

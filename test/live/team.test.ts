@@ -68,9 +68,10 @@ it('completes the plan of a change only if unreadable objects cannot affect it',
   const plan = async (manifest: string): Promise<unknown> =>
     (await gatehouse('plan --force-conflicts -f -', manifest)).code
   expect(await plan(await editDeployment('shop', 'storefront'))).toBe(0)
+  expect(await plan(await editDeployment('shop', 'storefront', ':1.0', ':1.1'))).toBe(3)
   // An unreadable policy denies these Pods, and could read this Secret or ConfigMap.
   expect(await plan('{apiVersion: v1, kind: Secret, metadata: {name: new, namespace: shop}}')).toBe(3)
-  expect(await plan(await editDeployment('shop', 'storefront', ':1.0', ':latest'))).toBe(3)
+  expect(await plan(await editDeployment('shop', 'storefront', ':1.0', ':latest'))).toBe(1)
   expect(await plan('{apiVersion: v1, kind: ConfigMap, metadata: {name: new, namespace: shop}}')).toBe(3)
 })
 

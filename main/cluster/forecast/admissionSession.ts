@@ -12,4 +12,8 @@ export interface AdmissionSession extends AdmissionEvidence {
 }
 
 /** The session calls `view.onChange` when an answer arrives or changes. `overlay` defines the `after` side. */
-export type OpenAdmissionSession = (view: LiveView, overlay: Overlay) => AdmissionSession
+export type OpenAdmissionSession = (
+  view: LiveView,
+  overlay: Overlay,
+  sendsDryRuns?: boolean,
+) => AdmissionSession

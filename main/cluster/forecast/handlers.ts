@@ -58,6 +58,7 @@ export function watchChangeForecast(
   deps: ForecastDependencies,
   context: ContextId,
   planned: Overlay,
+  sendsDryRuns: boolean,
   notify: () => void,
 ): StreamSource<unknown, Forecast & ForecastStatus> {
   const overlay = new Overlay(
@@ -67,6 +68,7 @@ export function watchChangeForecast(
     context,
     notify,
     overlay,
+    sendsDryRuns,
     initial: noForecast,
     compute: input => forecastChange(input, overlay.changes),
   })

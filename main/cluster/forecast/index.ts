@@ -7,6 +7,7 @@ export type {
   AdmissionQuestion,
   ControllerRequest,
   FoundFailures,
+  PodDryRunAnswer,
   RequiredWebhook,
   Side,
 } from './rules/admission.ts'

@@ -22,6 +22,8 @@ interface WatchOptions<Value> {
   readonly context: ContextId
   readonly notify: () => void
   readonly overlay?: Overlay
+  /** Whether Pods without a certain prediction may be sent as dry runs. Default: false. */
+  readonly sendsDryRuns?: boolean
   /** Sent until the first result is final, because a result from partly loaded objects can raise false alarms. */
   readonly initial: Value
   compute(input: ForecastInput): Steps<WithGaps<Value>>
@@ -42,7 +44,7 @@ const gapSummaries = new Map<string, (kinds: string) => string>([
 /** Runs a forecast until everything that it asks for has loaded, and again when the cluster changes. */
 export function watchForecast<Value>(
   deps: ForecastDependencies,
-  { context, notify, overlay = new Overlay([]), initial, compute }: WatchOptions<Value>,
+  { context, notify, overlay = new Overlay([]), sendsDryRuns, initial, compute }: WatchOptions<Value>,
 ): StreamSource<unknown, Value & ForecastStatus> {
   const { watches, clock } = deps
   const api = deps.contexts.get(context)
@@ -52,7 +54,7 @@ export function watchForecast<Value>(
   let pauseMs = loadingPauseMs
   const view = new LiveView({ api, watches, clock, notify, getPauseMs: () => pauseMs })
   const liveModel = view.register(new LiveModel(view, clock))
-  const admission = view.register(deps.openAdmission(view, overlay))
+  const admission = view.register(deps.openAdmission(view, overlay, sendsDryRuns))
   const closing = new AbortController()
   const stream = view.start(async sources => {
     // A workload with half of its Pods loaded seems to need new ones, and placing those is costly.

@@ -5,10 +5,12 @@ import { describeUnpreviewed, type ImpactPredictor, noImpact } from './predictor
 
 /** Predicts what a plan breaks among workloads, Services, routes and API extensions. */
 export function createForecastPredictor(deps: ForecastDependencies): ImpactPredictor {
-  return ({ context, overlay, unpreviewed }, notify) => {
+  return ({ context, isSnapshot, overlay, unpreviewed }, notify) => {
     if (overlay.changes.length === 0 && unpreviewed.length === 0) return null
+    // A request with an unknown result may fix any denial.
+    const sendsDryRuns = !isSnapshot && unpreviewed.length === 0
     return mapStream(
-      watchChangeForecast(deps, context, overlay, notify),
+      watchChangeForecast(deps, context, overlay, sendsDryRuns, notify),
       ({ complete, gaps, ...forecast }): Impact => ({
         ...noImpact,
         ...forecast,

@@ -1,6 +1,7 @@
-/** What a forecast asks of admission. The admission feature answers without sending a dry run or calling a webhook. */
+/** What a forecast asks of admission. Only `dryRunPod` sends a request through admission. */
 
 import type { ClusterModel } from '#main/cluster/model/index.ts'
+import type { PodDryRun } from '#shared/apiserver/request/types.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
@@ -54,6 +55,8 @@ export interface AdmissionAnswer {
   readonly deniedBy: LinkedObject | null
   /** Why the result is unknown, such as a policy that cannot be read. A webhook's own logic is not a gap. */
   readonly gaps: readonly string[]
+  /** Whether one of the gaps concerns the creation of the Pod. */
+  readonly isPodUncertain?: boolean
   /** The Pod after defaults and mutation, as far as they are known. Null for other questions. */
   readonly pod: KubeObject | null
   readonly webhooks: readonly RequiredWebhook[]
@@ -67,6 +70,11 @@ export interface AdmissionAnswer {
   readonly replicaSetMutator: { readonly object: LinkedObject; readonly isCertain: boolean } | null
 }
 
+/** The result of a Pod's dry run, which sees the cluster without the planned changes. Secret values are masked. */
+export type PodDryRunAnswer =
+  | { readonly type: 'inconclusive'; readonly reason: string }
+  | ({ readonly type: 'responded' } & PodDryRun)
+
 export interface FoundFailures {
   readonly failures: readonly Failure[]
   /** What may fail, but could not be checked. */
@@ -77,6 +85,8 @@ export interface FoundFailures {
 export interface AdmissionEvidence {
   /** Undefined until the answer is available. */
   admit(question: AdmissionQuestion): AdmissionAnswer | undefined
+  /** Sends the workload's next Pod as a dry run, once. Undefined until the response, and if dry runs are off. */
+  dryRunPod?(workload: KubeObject): PodDryRunAnswer | undefined
   /**
    * The webhooks, conversion webhooks, APIServices and policies that fail in `planned`, in the form that the
    * problem list uses. Pass `current` twice for the cluster as it is.

@@ -13,6 +13,7 @@ import type { AdmissionAnswer, AdmissionQuestion, ControllerRequest, Denial } fr
 import type { Capacity } from './capacity.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import { findKubeletRejection } from './kubelet.ts'
+import { findDryRunDenial } from './podDryRun.ts'
 import { findQuotaDenial } from './quotas.ts'
 import { findMissingReference, findMissingSubPath } from './references.ts'
 import { listOwnedPods, type Workload } from './workloads.ts'
@@ -79,7 +80,10 @@ export function checkNextPod(cluster: ClusterSide, workload: Workload, readsSecr
     findMissingReference(cluster, pod, readsSecrets) ??
     findMissingSubPath(cluster, workload, readsSecrets) ??
     findKubeletRejection(cluster, workload, pod)
-  const blocker = denial === null ? startBlocker : explainPodDenial(cluster, workload, denial, deniedBy)
+  const blocker =
+    denial === null
+      ? (startBlocker ?? (answer?.isPodUncertain ? findDryRunDenial(cluster, workload) : null))
+      : explainPodDenial(cluster, workload, denial, deniedBy)
   return {
     pod,
     blocker,

@@ -11,7 +11,7 @@ import { dataOf } from './references.ts'
 import { findPodsOnNode } from './removals.ts'
 import { findController, hasOwnTemplate, isActivePod, isControllerKind, listWorkloads } from './workloads.ts'
 
-const engineGroupPattern = /(^|\.)(kyverno\.io|gatekeeper\.sh)$/
+export const engineGroupPattern = /(^|\.)(kyverno\.io|gatekeeper\.sh)$/
 const clusterWideKinds = new Set([
   'scheduling.k8s.io/PriorityClass',
   'node.k8s.io/RuntimeClass',

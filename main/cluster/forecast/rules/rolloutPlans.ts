@@ -1,15 +1,14 @@
 /** Finds the workloads that create or delete Pods because of a change. */
 
 import { type GraphResource, isUnhealthy, podKind } from '#main/cluster/model/index.ts'
-import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { Steps } from '#shared/async/index.ts'
-import type { Labels } from '#shared/kube/index.ts'
-import { isEqual, type KubeObject, numberAt } from '#shared/kube/index.ts'
+import type { KubeObject, Labels } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { Capacity } from './capacity.ts'
-import { type ClusterSide, hasFieldChanged } from './clusterSide.ts'
+import type { ClusterSide } from './clusterSide.ts'
 import { findHalt } from './halts.ts'
 import { checkNextPod, findRevisionBlocker, toTemplatePod } from './nextPod.ts'
+import { startsRevision } from './revisions.ts'
 import { findReplacementBlocker, type Rollout, withBlocker } from './rollout.ts'
 import { getStrategy } from './strategies.ts'
 import { readWorkload, type Workload } from './workloads.ts'
@@ -112,20 +111,6 @@ function withAdmissionHalt(rollout: Rollout, isNewRevision: boolean): Rollout {
     next.explainDenied(replacesPods ? 'retireReplicaSet' : 'resizeReplicaSet') ??
     (deletesPods ? next.explainDenied('deletePod') : null)
   return halt === null ? rollout : { ...rollout, halt, strategy: { ...strategy, surplus: [] } }
-}
-
-function startsRevision(before: KubeObject, after: KubeObject): boolean {
-  if (!isEqual(getWorkloadTemplate(before), getWorkloadTemplate(after))) return true
-  const change = { before, after }
-  const isReleased =
-    hasFieldChanged(change, 'spec', 'paused') || hasFieldChanged(change, 'spec', 'updateStrategy')
-  return (
-    isReleased &&
-    (numberAt(before, 'status', 'updatedReplicas') ??
-      numberAt(before, 'status', 'updatedNumberScheduled') ??
-      0) <
-      (numberAt(before, 'status', 'replicas') ?? numberAt(before, 'status', 'currentNumberScheduled') ?? 0)
-  )
 }
 
 /** Whether the workload is scaled, or moves to other ordinals or nodes. */

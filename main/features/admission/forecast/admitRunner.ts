@@ -42,7 +42,7 @@ export class AdmitRunner {
 
   /** @throws AppError if the job exceeds a limit of the worker */
   async run(questions: readonly WorkerQuestion[], isClusterWide: boolean): Promise<JobResults['admit']> {
-    const { api, clock, opa, overlay } = this.#options
+    const { api, clock, opa } = this.#options
     const minor = getMinorOrNewest(api.session.state.get().serverVersion)
     const job: AdmitJob = { type: 'admit', questions, isClusterWide, minor, now: clock.now() }
     let result = await this.#runJob(job)
@@ -52,8 +52,11 @@ export class AdmitRunner {
     }
     if (!result.dependencies.some(item => item.type === 'objects' && item.query.kind === 'Secret'))
       return result
-    const secrets = [...this.loader.loadedSecrets(), ...overlay.getObjects([], 'after')]
-    return { ...result, answers: maskSecretsIn(result.answers, secrets) }
+    return { ...result, answers: maskSecretsIn(result.answers, this.listSecrets()) }
+  }
+
+  listSecrets(): readonly unknown[] {
+    return [...this.loader.loadedSecrets(), ...this.#options.overlay.getObjects([], 'after')]
   }
 
   /** What webhooks added to a Pod never changes, so it needs no watch. Null if the Pod cannot be read. */

@@ -90,6 +90,11 @@ export class AnswerCache {
     return wereAllFinal
   }
 
+  /** The Secrets whose values a message of the API server must not show. */
+  listSecrets(): readonly unknown[] {
+    return this.#runner.listSecrets()
+  }
+
   close(): void {
     this.#isClosed = true
     this.#timer?.cancel()

@@ -77,6 +77,7 @@ function answerPod(context: Context): WorkerAnswer {
   const answer: AdmissionAnswer = {
     ...verdict,
     gaps: [...verdict.gaps, ...describeUnappliedMutations(context.plan)],
+    ...(combineVerdicts([pod], context).gaps.length > 0 && { isPodUncertain: true }),
     pod: toNamedPod(pod.object),
     unknownMutators: [
       ...pod.unseen,

@@ -1,6 +1,6 @@
 /**
  * Answers the admission questions of a forecast. `AnswerCache` traces workloads in a worker, and `FailureFinder`
- * runs the configuration checks on a planned state. Neither sends a dry run or calls a webhook.
+ * runs the configuration checks on a planned state. Only `PodDryRuns` sends requests through admission.
  */
 
 import type { OpenAdmissionSession } from '#main/cluster/forecast/index.ts'
@@ -13,16 +13,23 @@ import { WorkerExpressions } from '../findings/index.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { AnswerCache } from './answerCache.ts'
 import { FailureFinder } from './failureFinder.ts'
+import { PodDryRuns } from './podDryRuns.ts'
 
 /** Keeps the compiled policies from one review to the next. */
 const workerIdleMs = 300_000
 
-export function createAdmissionSessions(deps: Omit<AuditDependencies, 'contexts'>): OpenAdmissionSession {
+/** @param allowsDryRuns false if the engine may send only reads */
+export function createAdmissionSessions(
+  deps: Omit<AuditDependencies, 'contexts'>,
+  allowsDryRuns = true,
+): OpenAdmissionSession {
   const worker = new AdmissionWorker({ idleMs: workerIdleMs })
   const decodeCaBundle = createBundleDecoder()
-  return (view, overlay) => {
+  return (view, overlay, sendsDryRuns = false) => {
     const { api, onChange } = view
     const answers = new AnswerCache({ ...deps, api, worker, overlay }, onChange)
+    const dryRuns =
+      allowsDryRuns && sendsDryRuns ? new PodDryRuns(api, () => answers.listSecrets(), onChange) : undefined
     const expressions = new WorkerExpressions(worker, onChange)
     let crds: CrdSummaryWatch | undefined
     let isWaiting = false
@@ -40,6 +47,11 @@ export function createAdmissionSessions(deps: Omit<AuditDependencies, 'contexts'
     })
     return {
       admit: question => answers.admit(question),
+      dryRunPod(workload) {
+        const answer = dryRuns?.get(workload)
+        isWaiting ||= answer === 'pending'
+        return answer === 'pending' ? undefined : answer
+      },
       *findFailures(current, planned, side) {
         const { completedCount } = expressions
         const found = yield* finder.find(current.sources, planned.sources, side)
@@ -52,7 +64,7 @@ export function createAdmissionSessions(deps: Omit<AuditDependencies, 'contexts'
         return isFinal
       },
       close() {
-        for (const part of [answers, expressions, crds]) part?.close()
+        for (const part of [answers, dryRuns, expressions, crds]) part?.close()
       },
     }
   }

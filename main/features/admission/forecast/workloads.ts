@@ -32,6 +32,7 @@ export function createUnknownAnswer(workload: KubeObject, reason: string): Admis
     denial: null,
     deniedBy: null,
     gaps: [`Admission was not checked for ${workload.kind} ${objectKey(workload)}. ${reason}`],
+    isPodUncertain: true,
     pod: null,
     webhooks: [],
     unknownMutators: [],
