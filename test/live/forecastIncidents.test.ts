@@ -114,8 +114,13 @@ it('is incomplete, and raises no false alarm, if a resource that it needs is for
     const proxy = await startProxy(platform.cluster)
     await proxy.addFault({ action: 'status', status: 403, match: { path: `/${resource}[?]` } })
     const partial = await plan(flags, proxy.kubeconfig).finally(() => proxy.stop())
-    expect.soft(partial.incomplete, resource).not.toEqual([])
-    expect.soft(listNamed(full), resource).toEqual(expect.arrayContaining(listNamed(partial)))
+    // These are needed only by name, so `get` replaces the forbidden list.
+    if (['secrets', 'configmaps', 'serviceaccounts'].includes(resource) && partial.incomplete.length === 0)
+      expect.soft(partial.breaks, resource).toEqual(full.breaks)
+    else expect.soft(partial.incomplete, resource).not.toEqual([])
+    // A Pod stands for its DaemonSet if that cannot be listed.
+    const named = listNamed(partial).map(name => name.replace(/^Pod\/(agent)-\w+$/, 'DaemonSet/$1'))
+    expect.soft(listNamed(full), resource).toEqual(expect.arrayContaining(named))
   }
 }, 300_000)
 

@@ -5,8 +5,6 @@ import { isMapping, type KubeObject, parseJsonExact } from '#shared/kube/index.t
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { parseRequestPath } from './request.ts'
 
-export { isDryRunRejection } from '#main/cluster/api/index.ts'
-
 export interface DryRunResult {
   /** Null for a deletion, or if the response is not a Kubernetes object. */
   readonly result: KubeObject | null

@@ -1,4 +1,4 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, isDryRunRejection } from '#main/cluster/api/index.ts'
 import { formatQuery } from '#main/cluster/session/index.ts'
 import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
@@ -32,7 +32,7 @@ import {
   redactMessages,
   redactObject,
 } from './display.ts'
-import { type DryRunResult, isDryRunRejection, readIfAllowed, sendDryRun } from './dryRun.ts'
+import { type DryRunResult, readIfAllowed, sendDryRun } from './dryRun.ts'
 import { findImmutableChanges, parseImmutableErrors } from './immutable.ts'
 import { predictSecret, withoutOldSecretValues } from './lastApplied.ts'
 import { parseRequestBody, parseRequestPath } from './request.ts'
