@@ -1,4 +1,4 @@
-import { formatPermissions, parseForbidden } from '#shared/rbac/forbidden.ts'
+import { explainForbidden, formatPermissions, parseForbidden } from '#shared/rbac/forbidden.ts'
 import { oneLine } from './terminal.ts'
 
 /** An authorization error without other information, except for the kind that was read. */
@@ -10,7 +10,7 @@ export function foldForbidden(messages: readonly string[]): readonly string[] {
   const permissions = messages.flatMap(message => parse(message) ?? [])
   if (permissions.length === 0) return messages
   return [
-    ...messages.filter(message => parse(message) === null),
+    ...messages.filter(message => parse(message) === null).map(explainForbidden),
     `Some reads are forbidden. Ask your platform team for permission to ${formatPermissions(permissions).join('; ')}.`,
   ]
 }

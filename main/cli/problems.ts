@@ -105,6 +105,14 @@ function formatRisks(risks: readonly Break[], [gap, ...otherGaps]: readonly stri
   ]
 }
 
+function listGaps(result: ClusterProblems, namespaces: readonly string[]): readonly string[] {
+  return [
+    ...selectGaps(result, namespaces).map(({ kind, error }) => `${kind}: ${error.message}`),
+    ...(result.complete ? [] : ['Timed out before all checks finished.']),
+    ...(result.staleSince === null ? [] : ['A watch was interrupted, so some objects may be out of date.']),
+  ]
+}
+
 /** Returns the exit code: 1 if there are problems, 3 if the checks are incomplete, or else 0. */
 async function printProblems(
   source: OpenedSource,
@@ -116,11 +124,7 @@ async function printProblems(
   const scope = namespace ? [namespace] : []
   const problems = selectByNamespaces(result.problems, scope)
   const risks = selectByNamespaces(forecast.risks, scope)
-  const incomplete = [
-    ...selectGaps(result, scope).map(({ kind, error }) => `${kind}: ${error.message}`),
-    ...(result.complete ? [] : ['Timed out before all checks finished.']),
-    ...(result.staleSince === null ? [] : ['A watch was interrupted, so some objects may be out of date.']),
-  ]
+  const incomplete = listGaps(result, scope)
   // A partial snapshot cannot show that a namespace does not exist.
   const names =
     namespace && (source.entry.origin !== 'snapshot' || incomplete.length === 0) ? [namespace] : []
@@ -147,7 +151,12 @@ async function printProblems(
           .map(oneLine)
           .join('\n'),
   )
-  printIncomplete(incomplete)
+  // A developer should not be told to ask for the Secrets of the whole cluster.
+  printIncomplete(
+    podAccess?.checked.length
+      ? ['Other namespaces were not checked.', ...listGaps(result, podAccess.checked)]
+      : incomplete,
+  )
   if (podAccess !== null) printNamespaceHint(podAccess)
   return problems.length > 0 ? 1 : incomplete.length > 0 ? 3 : 0
 }

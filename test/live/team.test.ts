@@ -50,6 +50,7 @@ it('remembers the namespaces of problems, and folds the missing permissions into
     stdout: expect.stringContaining('Deployment payments/invoices'),
     stderr: expect.stringContaining('Checked Pods in payments.'),
   })
+  expect((await gatehouse('problems')).stderr).not.toMatch(/secrets|is forbidden: User/)
 })
 
 it('reports a namespace whose Pods fail to load, although those of another namespace load', async () => {

@@ -150,6 +150,6 @@ it('reports the denied Pod of a restart in the review of a ConfigMap', async () 
     )
   expect((await forecast([0])).breaks).toEqual([])
   expect((await forecast([0, 1])).breaks).toMatchObject([
-    { when: 'now', detail: expect.stringMatching(/latest tag.*sent as team: denied/s) },
+    { when: 'now', detail: expect.stringMatching(/denied request: .*latest tag.*sent as team: denied/s) },
   ])
 })

@@ -61,7 +61,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
   const { reviewPlan, ownership, review, updateStatus, closeReview } = useReviewFlow(planner, draft?.id ?? '')
   const isPatch = validationMode === 'patch'
   const isMergePaused = planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || isPatch
-  const liveMerge = useLiveMerge(draftState, editorRef, isMergePaused)
+  const liveMerge = useLiveMerge(draftState, editorRef, isMergePaused, planner.clearPlan)
   const [isSaving, setIsSaving] = useState(false)
   const recreate = useRecreate(plan, () => review('create'))
   const isSending = draft?.isSending === true

@@ -26,11 +26,13 @@ type Resolutions = readonly { readonly conflict: FieldConflict; readonly side: S
 /**
  * Merges live changes into the draft. Conflicts remain until the user resolves them, even after a reload.
  * @param isPaused True while the draft is being reviewed or sent, or if it is a patch.
+ * @param onResolved Called when the user's resolutions are merged, which outdates an earlier dry run.
  */
 export function useLiveMerge(
   draftState: DraftState,
   editor: RefObject<ManifestEditorHandle | null>,
   isPaused: boolean,
+  onResolved: () => void,
 ): LiveMerge {
   const [mergedChanges, setMergedChanges] = useState<readonly string[]>([])
   const [conflicts, setConflicts] = useState<readonly FieldConflict[]>([])
@@ -62,6 +64,7 @@ export function useLiveMerge(
     setConflicts(unresolved)
     setResolutions(old => old.filter(item => !resolutions.includes(item)))
     setError(null)
+    if (resolutions.length > 0) onResolved()
   }
   const key = `${draftState.draft?.liveVersion} ${draftState.editCount} ${resolutions.map(({ conflict }) => conflict.field)}`
   useSerialTask(hasLiveChanges && !isPaused, key, signal =>

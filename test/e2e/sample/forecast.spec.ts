@@ -2,6 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { closeDialogs, goTo, runCommand } from '../navigation.ts'
+import { showWebhookTable } from '../pipeline.ts'
 import { dialogForecast, sendReview } from '../review.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
@@ -88,6 +89,7 @@ test('shows the risk from a deleted PriorityClass, and the outage of a webhook',
   await expectAccessibleInBothThemes(page)
 
   await goTo(page, 'webhooks')
+  await showWebhookTable(page)
   await page.getByRole('row', { name: /images\.guard/ }).click()
   await page.getByRole('button', outageButton).click()
   await expect(dialogForecast(page)).toContainText('2 Pods would stop')

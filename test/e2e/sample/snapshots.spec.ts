@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { openCaveats } from '../caveats.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { closeDialogs, runCommand } from '../navigation.ts'
 
@@ -171,7 +172,8 @@ test('opens the snapshot passed with --snapshot and marks the kinds that it does
   await main.getByRole('heading', { name: 'Overview of old' }).waitFor()
   const problems = main.getByRole('region', { name: 'Problems' })
   await expect(main.getByRole('region', { name: 'Nodes' })).toContainText('The snapshot contains no nodes')
-  await expect(problems).toContainText(/Not in the snapshot:.*Deployment/)
+  await expect(await openCaveats(problems)).toContainText(/Not in the snapshot:.*Deployment/)
+  await page.keyboard.press('Escape')
   await expect(main).not.toContainText('/livez')
   await expect(main).not.toContainText('No nodes')
   await expect(problems).not.toContainText(/Service not found|No problems found/)

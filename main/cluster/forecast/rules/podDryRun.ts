@@ -116,6 +116,7 @@ function explainDenial(
       ? `Dry run of the Pod, sent as ${dryRun.sender}: denied (${code}).`
       : describePodDryRun(dryRun)
   // A break leaves out the detail of a missing object, and with it the sender.
-  const fields = cause.code === 'missing' ? { code: 'create', detail: message } : cause
-  return { ...explanation, cause: { ...cause, code: fields.code, detail: `${fields.detail}\n${sender}` } }
+  const causeCode = cause.code === 'missing' ? 'create' : cause.code
+  // The server's own words can be explained, and copied for a platform team.
+  return { ...explanation, cause: { ...cause, code: causeCode, detail: `${message}\n${sender}` } }
 }
