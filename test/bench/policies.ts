@@ -82,7 +82,7 @@ function waitForElement(page: Page, selector: string): Promise<number> {
 
 async function measureWebhooks(page: Page): Promise<void> {
   const webhooksPainted = waitForElement(page, '[aria-label="Validating webhooks"] [data-tone="bad"]')
-  const policiesPainted = waitForElement(page, '[aria-label="Validating policies"] a')
+  const policiesPainted = waitForElement(page, '[aria-label="Validating policies"] :is(a, button)')
   await kindLink(page, 'Webhooks').click()
   const [webhooksAt, policiesAt] = await Promise.all([webhooksPainted, policiesPainted])
   const clickedAt = await getLastInputTime(page)
