@@ -17,6 +17,12 @@ export function useUrlSelection<Filter>(
   baseUrl: string,
 ): readonly [Selection<Filter>, (change: Partial<Selection<Filter>>) => void] {
   const [local, setLocal] = useState<Selection<Filter>>({ filter: emptyFilter, selectedKey: null })
+  // A table selects in a transition, so the URL can lose its selection before the new one is set.
+  const [copiedKey, setCopiedKey] = useState<typeof urlRowKey>()
+  if (urlRowKey !== copiedKey) {
+    setCopiedKey(urlRowKey)
+    if (urlRowKey !== undefined) setLocal({ filter: emptyFilter, selectedKey: urlRowKey })
+  }
   const current = urlRowKey === undefined ? local : { filter: emptyFilter, selectedKey: urlRowKey }
   const change = (patch: Partial<Selection<Filter>>): void => {
     if (urlRowKey !== undefined && patch.selectedKey === urlRowKey) return

@@ -80,7 +80,11 @@ test('draws webhooks and policies with a policy library and three faults', async
         /secrets-injector/,
         /tz-injector/,
       ])
-      await expect(stage('Validating policies').getByRole('link')).toHaveCount(3)
+      await expect(stage('Validating policies').getByRole('link')).toHaveText([
+        /Pod Security/,
+        /image-tag/,
+        /privilege-escalation/,
+      ])
       await expect(card(/-guard/)).toHaveCount(0)
       await expect((await showWebhookTable(page)).getByRole('row', { name: /injector/ })).toHaveCount(2)
     })

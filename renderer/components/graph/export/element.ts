@@ -24,7 +24,8 @@ export function drawElement(root: HTMLElement, title: string): SVGSVGElement {
   const visit = (element: Element, clipRight: number): void => {
     const box = element.getBoundingClientRect()
     const style = getComputedStyle(element)
-    if (box.width === 0 || box.height === 0) return
+    // Text for screen readers is one pixel in size.
+    if (box.width * box.height <= 1) return
     if (element instanceof SVGSVGElement) {
       const icon = createNode('svg', {
         ...toBox(box),

@@ -9,8 +9,14 @@ export function LongName({ name }: { readonly name: string }): ReactNode {
   if (name.length <= maxPlainLength) return <span className="truncated">{name}</span>
   return (
     <span className={styles.longName}>
-      <span className="truncated">{name.slice(0, -tailLength)}</span>
-      <span className="no-shrink">{name.slice(-tailLength)}</span>
+      {/* A screen reader would read the two parts as two words. */}
+      <span className="visually-hidden">{name}</span>
+      <span className="truncated" aria-hidden="true">
+        {name.slice(0, -tailLength)}
+      </span>
+      <span className="no-shrink" aria-hidden="true">
+        {name.slice(-tailLength)}
+      </span>
     </span>
   )
 }

@@ -73,16 +73,15 @@ function selectNamespaces(
   )
 }
 
-/** Drops the problems of bindings that affect only other namespaces. */
+/** Drops the bindings and the missing parameters that affect only other namespaces. */
 function withoutOtherProblems(policy: CatalogPolicy, namespaces: readonly CatalogNamespace[]): CatalogPolicy {
-  const bindings = policy.bindings.map(binding => {
+  const bindings = policy.bindings.flatMap(binding => {
     const { namespaces: conditions, outcomeOverride, hasClusterKinds } = binding
     if (conditions === null || hasClusterKinds) return binding
     const matching = namespaces.filter(namespace => mayMatchNamespace(conditions, namespace))
+    if (matching.length === 0) return []
     const lacksParameter = matching.some(({ name }) => outcomeOverride?.namespaces?.includes(name) ?? true)
-    const problems = binding.problems.filter(({ id }) =>
-      id === 'parameter-missing' ? lacksParameter : matching.length > 0,
-    )
+    const problems = binding.problems.filter(({ id }) => id !== 'parameter-missing' || lacksParameter)
     return { ...binding, problems }
   })
   return { ...policy, bindings }
