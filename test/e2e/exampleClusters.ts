@@ -5,14 +5,11 @@ import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { isolatedEnv } from '../support/cli.ts'
 import type { AppOptions } from './app.ts'
 
-const clusterYaml = (maxReplicas: number, action: string, podSecurity: string): string => `
-apiVersion: v1
-kind: Namespace
-metadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: ${podSecurity}}}
----
+/** A policy that limits replicas, with its binding and its parameter. */
+export const replicaLimitYaml = (namespace: string, maxReplicas: number, action: string): string => `---
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: replica-limit, namespace: shop}
+metadata: {name: replica-limit, namespace: ${namespace}}
 data: {max: "${maxReplicas}"}
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -30,8 +27,14 @@ metadata: {name: replica-limit}
 spec:
   policyName: replica-limit
   validationActions: [${action}]
-  paramRef: {name: replica-limit, namespace: shop, parameterNotFoundAction: Deny}
+  paramRef: {name: replica-limit, namespace: ${namespace}, parameterNotFoundAction: Deny}
 `
+
+const clusterYaml = (maxReplicas: number, action: string, podSecurity: string): string => `
+apiVersion: v1
+kind: Namespace
+metadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: ${podSecurity}}}
+${replicaLimitYaml('shop', maxReplicas, action)}`
 
 const roleYaml = `---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -20,7 +20,8 @@ export function checkRulesServed(
   // Rules often name API groups that are not installed, so report those only if no rule can match.
   const missingGroups = new Set<string>()
   let servedCount = 0
-  // A rule for `['', apps]` and `[pods, deployments]` lists combinations that nobody means.
+  // True if each resource is served in at least one of its rule's API groups. For example, a rule with the
+  // groups `['', apps]` and the resources `[pods, deployments]` also lists `apps/pods`, which is harmless.
   let isOnlyCombinations = true
   for (const rule of rules) {
     for (const group of rule.apiGroups) {

@@ -8,6 +8,7 @@ import type { Settings } from '#shared/ipc/index.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { readSavedSettings } from '../app.ts'
 import { openCaveats } from '../caveats.ts'
+import { replicaLimitYaml } from '../exampleClusters.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { findLayoutProblems } from '../layoutProblems.ts'
 import { openInSidebar, runCommand, sectionTabs } from '../navigation.ts'
@@ -158,29 +159,7 @@ const policyYaml = (max: number, action: string): string => `
 apiVersion: v1
 kind: Namespace
 metadata: {name: default}
----
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: replica-limit, namespace: default}
-data: {max: "${max}"}
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata: {name: replica-limit}
-spec:
-  paramKind: {apiVersion: v1, kind: ConfigMap}
-  matchConstraints:
-    resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments]}]
-  validations: [{expression: object.spec.replicas <= int(params.data.max)}]
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata: {name: replica-limit}
-spec:
-  policyName: replica-limit
-  validationActions: [${action}]
-  paramRef: {name: replica-limit, namespace: default, parameterNotFoundAction: Deny}
-`
+${replicaLimitYaml('default', max, action)}`
 const markupRoleYaml = `---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
