@@ -111,7 +111,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   }
 }
 
-/** Opens what the text says about a denial, for a user who cannot read its rule. */
+/** Opens an explanation of the denial's text, for a user who cannot read its rule. */
 function toExplanationItem(
   context: ContextId,
   denial: Denial,

@@ -88,7 +88,7 @@ class WatchRegistry implements Watches {
     const phases = [...this.#byClient]
       .flatMap(([api, factories]) => (api.context === context ? [...factories] : []))
       .flatMap(([factory, entries]) => (factory.isBackground ? [] : [...entries.values()]))
-      // Polling one object with get says nothing about the connection.
+      // Polling one object with get does not update the connection state.
       .filter(({ query }) => getSelectedName(query.target, false) === null)
       .map(({ phase }) => phase.get())
     return (['polling', 'listWatch'] as const).find(fallback =>

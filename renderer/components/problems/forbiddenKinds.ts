@@ -15,7 +15,7 @@ export function useForbiddenKinds(context: ContextId): readonly string[] {
   return useStableValue(kinds.join(), kinds)
 }
 
-/** Whether the user cannot read some of the admission configuration, and so needs someone who can. */
+/** Whether the user is forbidden to read some of the admission configuration. */
 export function useIsAdmissionHidden(context: ContextId): boolean {
   const forbidden = useForbiddenKinds(context)
   return [...policyKindNames, ...webhookKindNames].some(kind => forbidden.includes(kind))

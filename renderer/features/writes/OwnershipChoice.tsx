@@ -24,7 +24,7 @@ const decisions = [
 /** The details of each request name all of its fields. */
 const maxRows = 100
 
-/** Says whose fields a plan takes, with one choice for all of them. */
+/** Lists the field managers that a plan conflicts with, and offers one choice for all of their fields. */
 export function OwnershipChoice({ conflicts, showObjectNames, onDecide }: OwnershipChoiceProps): ReactNode {
   const [first] = conflicts
   if (first === undefined) return null

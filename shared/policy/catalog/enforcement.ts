@@ -85,7 +85,7 @@ export function getClusterState(binding: CatalogBinding): CoverageState {
   return getActionState(actions)
 }
 
-/** The problems that someone should act on. Having no binding or no namespace is how a library is installed. */
+/** The problems that need action. An unbound or unused policy is normal in a policy library. */
 export function getActionableProblems(policy: CatalogPolicy): readonly EntryFinding[] {
   return getPolicyProblems(policy).filter(isActionable)
 }

@@ -15,7 +15,7 @@ export function readDescription(object: KubeObject): string {
   return toLine(texts.find(text => text.trim() !== '') ?? '').replace(/(?<=[a-z)]{2}\.) [A-Z].*/, '')
 }
 
-/** A single message says it best. Empty if the author wrote no message and no description. */
+/** Prefers the message if there is only one. Empty if the policy has no message or description. */
 export function summarizePolicy({ rules, description = '' }: CatalogPolicy): string {
   const [first, ...others] = new Set(rules.map(getMessage).filter(message => message !== ''))
   if (first === undefined || (others.length > 0 && description !== '')) return description

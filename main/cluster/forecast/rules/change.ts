@@ -47,7 +47,7 @@ export function* forecastChange(
   const isContained = isSelfContained(settlement)
   const earlierGaps = new Set(context.gaps)
   const workloads = yield* compareWorkloads(settlement)
-  // What is unknown about an unchanged next Pod is equally unknown before the change.
+  // The next Pod is unchanged, so its gaps do not affect the forecast.
   if (isContained) for (const gap of context.gaps) if (!earlierGaps.has(gap)) context.gaps.delete(gap)
   const finalizers = Object.groupBy(findOrphanedFinalizers(settlement), ({ resource }) =>
     isDeleted(after, resource) ? 'now' : 'later',

@@ -138,7 +138,7 @@ export function buildPolicyTable(
   }
 }
 
-/** Without a message or a description, the first expression says the most. */
+/** Falls back to the first expression if the policy has no message or description. */
 export function getRuleText({ summary, policy }: PolicyListing): string {
   const code = policy.rules.find(({ path }) => /(validations|mutations)\[/.test(path))?.code
   return (
