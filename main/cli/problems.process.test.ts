@@ -51,8 +51,11 @@ it('accepts any namespace in a partial snapshot', async () => {
 })
 
 it('filters risks by namespace', async () => {
-  const readRisks = async (...flags: string[]): Promise<unknown[]> =>
-    JSON.parse((await runCli(['problems', '-o=json', ...flags], { home })).stdout).risks
+  const readRisks = async (...flags: string[]): Promise<unknown[]> => {
+    const { code, stdout, stderr } = await runCli(['problems', '-o=json', ...flags], { home })
+    expect(stdout, `Exit code ${code}: ${stderr}`).not.toBe('')
+    return JSON.parse(stdout).risks
+  }
   const all = await readRisks()
   expect(all[0]).toMatchObject({ when: 'later', cause: { kind: expect.any(String) } })
   expect((await readRisks('-n', 'kube-public')).length).toBeLessThan(all.length)

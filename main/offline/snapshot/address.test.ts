@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, readdir, rm, symlink, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, rm, symlink, utimes, writeFile } from 'node:fs/promises'
 import { createServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -19,8 +19,8 @@ afterEach(async () => {
   await rm(folder, { recursive: true })
 })
 
-/** Simulates a process that was killed while listening. */
-async function createStaleSocket(name: string): Promise<void> {
+/** Creates a socket that refuses connections, by killing the process that listens on it. */
+async function createRefusingSocket(name: string): Promise<void> {
   await mkdir(join(folder, name))
   const child = spawn(process.execPath, [
     '-e',
@@ -33,12 +33,19 @@ async function createStaleSocket(name: string): Promise<void> {
   await exited
 }
 
+function backdateSocket(name: string): Promise<void> {
+  const anHourAgo = new Date(Date.now() - 3_600_000)
+  return utimes(join(folder, name, 'api.sock'), anHourAgo, anHourAgo)
+}
+
 // Windows uses named pipes, which leave nothing behind.
 it.skipIf(process.platform === 'win32')('removes only the socket folders of killed processes', async () => {
   // Six-character suffixes match the folder names that mkdtemp generates.
-  await createStaleSocket('gatehouse-aB3dE6')
+  await createRefusingSocket('gatehouse-aB3dE6')
+  await backdateSocket('gatehouse-aB3dE6')
   await mkdir(join(folder, 'gatehouse-served'))
   await new Promise<void>(resolve => server.listen(join(folder, 'gatehouse-served', 'api.sock'), resolve))
+  await backdateSocket('gatehouse-served')
   await mkdir(join(folder, 'gatehouse-empty1'))
   await mkdir(join(folder, 'gatehouse-other1'))
   await writeFile(join(folder, 'gatehouse-other1', 'notes.txt'), 'user data')
@@ -50,6 +57,12 @@ it.skipIf(process.platform === 'win32')('removes only the socket folders of kill
   await expect.poll(() => existsSync(join(folder, 'gatehouse-aB3dE6'))).toBe(false)
   await address.remove()
   expect((await readdir(folder)).sort()).toEqual(expected.sort())
+})
+
+it.skipIf(process.platform === 'win32')('keeps a new socket that is not listening yet', async () => {
+  await createRefusingSocket('gatehouse-aB3dE6')
+  await removeStaleSockets(folder)
+  expect(existsSync(join(folder, 'gatehouse-aB3dE6', 'api.sock'))).toBe(true)
 })
 
 it('ignores a folder that cannot be listed', async () => {

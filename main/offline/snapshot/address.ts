@@ -16,6 +16,9 @@ const maxSocketPathBytes = 103
 
 const socketName = 'api.sock'
 
+/** A new socket refuses connections between `bind` and `listen`, just as a stale one does. */
+const minStaleAgeMs = 60_000
+
 /** Parent folders that this process has already checked for stale sockets. */
 const cleanedParents = new Set<string>()
 
@@ -71,7 +74,9 @@ export async function removeStaleSockets(parent: string): Promise<void> {
   }
 }
 
-function isStaleSocket(socketPath: string): Promise<boolean> {
+async function isStaleSocket(socketPath: string): Promise<boolean> {
+  const { mtimeMs } = await lstat(socketPath)
+  if (Date.now() - mtimeMs < minStaleAgeMs) return false
   return new Promise(resolve => {
     const socket = connect(socketPath, () => {
       socket.destroy()
