@@ -30,9 +30,12 @@ const DenialDialog = lazyNamed(
   async () => (await import('#renderer/components/problems/DenialDialog.tsx')).DenialDialog,
 )
 
-const loadAdmission = () => import('#renderer/features/admission/index.ts')
-const EnforceDialog = lazyNamed(async () => (await loadAdmission()).EnforceDialog)
-const ExceptionDialog = lazyNamed(async () => (await loadAdmission()).ExceptionDialog)
+const EnforceDialog = lazyNamed(
+  async () => (await import('#renderer/features/admission/rollout/EnforceDialog.tsx')).EnforceDialog,
+)
+const ExceptionDialog = lazyNamed(
+  async () => (await import('#renderer/features/admission/rollout/ExceptionDialog.tsx')).ExceptionDialog,
+)
 const PlanReview = lazyNamed(async () => (await import('#renderer/features/writes/index.ts')).PlanReview)
 
 /** Dialogs that any view can open: Pod streams (such as exec or port forward), operations and plan review. */

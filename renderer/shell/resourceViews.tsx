@@ -39,7 +39,14 @@ function useResourceInfo(contexts: readonly ContextId[], resource: Resource): Re
 
 export const featureSlots = {
   Logs: LogsTab,
-  Admission: lazyView(async () => (await import('#renderer/features/admission/index.ts')).AdmissionTab),
-  PodAdmission: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PodAdmission),
-  Coverage: lazyView(async () => (await import('#renderer/features/admission/index.ts')).NamespaceCoverage),
+  Admission: lazyView(
+    async () => (await import('#renderer/features/admission/trace/AdmissionTab.tsx')).AdmissionTab,
+  ),
+  PodAdmission: lazyView(
+    async () => (await import('#renderer/features/admission/trace/PodAdmission.tsx')).PodAdmission,
+  ),
+  Coverage: lazyView(
+    async () =>
+      (await import('#renderer/features/admission/coverage/NamespaceCoverage.tsx')).NamespaceCoverage,
+  ),
 }

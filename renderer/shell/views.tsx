@@ -40,9 +40,11 @@ import { type NavEntry, registerView } from './viewRegistry.ts'
 
 // The routes of these views have legacy field names, which their registrations map to props.
 const PlaygroundView = lazyView(
-  async () => (await import('#renderer/features/admission/index.ts')).PlaygroundView,
+  async () => (await import('#renderer/features/admission/playground/PlaygroundView.tsx')).PlaygroundView,
 )
-const TraceView = lazyView(async () => (await import('#renderer/features/admission/index.ts')).TraceView)
+const TraceView = lazyView(
+  async () => (await import('#renderer/features/admission/trace/TraceView.tsx')).TraceView,
+)
 const AccessView = lazyView(async () => (await import('#renderer/features/access/AccessView.tsx')).AccessView)
 const NetworkView = lazyView(
   async () => (await import('#renderer/features/network/NetworkView.tsx')).NetworkView,
@@ -128,15 +130,21 @@ registerView('policies', {
   title: 'Policies',
   nav: policiesNav,
   keywords: ['policy', 'bindings'],
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PoliciesView),
+  component: lazyView(
+    async () => (await import('#renderer/features/admission/policies/PoliciesView.tsx')).PoliciesView,
+  ),
 })
 registerView('coverage', {
   title: 'Coverage',
   nav: policiesNav,
   keywords: ['namespaces', 'exempt', 'enforced', 'matrix'],
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).CoverageView),
+  component: lazyView(
+    async () => (await import('#renderer/features/admission/coverage/CoverageView.tsx')).CoverageView,
+  ),
 })
-const AuditView = lazyView(async () => (await import('#renderer/features/admission/index.ts')).AuditView)
+const AuditView = lazyView(
+  async () => (await import('#renderer/features/admission/audit/AuditView.tsx')).AuditView,
+)
 registerView('audit', {
   title: 'Violations',
   nav: policiesNav,
@@ -158,7 +166,9 @@ registerView('webhooks', {
   title: 'Webhooks',
   nav: { group: 'Policy', title: 'Webhooks', icon: Webhook, kinds: webhookKindNames },
   keywords: ['webhook'],
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).WebhooksView),
+  component: lazyView(
+    async () => (await import('#renderer/features/admission/webhooks/WebhooksView.tsx')).WebhooksView,
+  ),
 })
 
 const traceView = {
@@ -183,7 +193,9 @@ registerView('findings', {
     kinds: [...policyKindNames, ...webhookKindNames],
   },
   keywords: ['problems', 'risks', 'lint'],
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).FindingsView),
+  component: lazyView(
+    async () => (await import('#renderer/features/admission/findings/FindingsView.tsx')).FindingsView,
+  ),
 })
 
 registerView('access', {
