@@ -1,13 +1,15 @@
 import type { ReactNode } from 'react'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
+import { useSelectedNamespaces, withClusterScope } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CardLink } from './Card.tsx'
 
-/** Shows the total violation count as a link. Renders nothing if there are no violations. */
+/** Links to the violations in the selected namespaces. Renders nothing if there are no violations. */
 export function ViolationsRow({ context }: ContextProps): ReactNode {
-  const summary = useVisibleStream('violations.summary', { context }).value
+  const namespaces = withClusterScope(useSelectedNamespaces(context))
+  const summary = useVisibleStream('violations.summary', { context, namespaces }).value
   const counts = summary?.counts.filter(({ count }) => count > 0) ?? []
   if (summary === null || counts.length === 0) return null
   const total = counts.reduce((sum, { count }) => sum + count, 0)

@@ -16,6 +16,11 @@ export function getDefaultNamespaces(context: ContextId): readonly string[] {
   return getSavedSelection(currentSettings(), context) ?? getKubeconfigSelection(findContextEntry(context))
 }
 
+/** Cluster-scoped objects belong to every selection of namespaces. */
+export function withClusterScope(namespaces: readonly string[]): string[] {
+  return namespaces.length === 0 ? [] : [...namespaces, '']
+}
+
 function getSavedSelection(settings: Settings | null, context: ContextId): readonly string[] | undefined {
   return ownValue(settings?.defaultNamespaces, context)
 }

@@ -213,3 +213,15 @@ test('no view answers with a raw Forbidden error', async ({ page, openOverview }
     }
   expect(rawErrors).toEqual([])
 })
+
+test('names the permissions for Coverage instead of showing only Pod Security', async ({
+  page,
+  openFirstStart,
+}) => {
+  await openFirstStart()
+  await enterNamespaces(page)
+  await goTo(page, 'coverage')
+  await expect(activeView(page)).toContainText('Coverage is not available')
+  await expect(activeView(page)).toContainText('validatingadmissionpolicies')
+  await expect(page.getByRole('grid', { name: 'Coverage' })).toBeHidden()
+})

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo, sidebar } from '../navigation.ts'
+import { closeDialogs, goTo, openSection, sidebar } from '../navigation.ts'
 
 async function openViolations(page: Page): Promise<void> {
   // Policies would start an audit in the background.
@@ -170,4 +170,40 @@ spec:
   await expectAccessible(page)
   await comparison.getByRole('link', { name: 'Deployment shop/cart', exact: true }).click()
   await expect(page.getByRole('heading', { name: /cart/ }).first()).toBeVisible()
+})
+
+test('filters Coverage and Violations by the top bar, but not the results of a draft', async ({
+  page,
+  open,
+}) => {
+  await open()
+  await goTo(page, 'coverage')
+  const columns = page.getByRole('grid', { name: 'Coverage' }).getByRole('columnheader')
+  await expect(columns.filter({ hasText: 'shop' })).toHaveCount(1)
+  const selector = page.getByRole('button', { name: /^Namespaces/, includeHidden: true })
+  await selector.click()
+  for (const name of ['labs', 'paymnts']) {
+    const field = page.getByRole('dialog').getByRole('textbox')
+    await field.fill(name)
+    await field.press('Enter')
+    await expect(selector).toContainText(name)
+  }
+  await closeDialogs(page)
+  await expect(columns.filter({ hasText: 'labs' })).toHaveCount(1)
+  await expect(columns.filter({ hasText: 'shop' })).toHaveCount(0)
+  await expect(page.locator('[data-view-active]')).toContainText('Not found: paymnts')
+
+  await openSection(page, 'Violations')
+  await page.getByRole('button', { name: 'Run audit' }).click()
+  const result = page.getByRole('region', { name: 'Result' })
+  const cells = result.getByRole('gridcell')
+  await expect(result.getByRole('status').filter({ hasText: 'Done' })).toBeVisible()
+  await expect(cells.getByText('labs', { exact: true }).first()).toBeVisible()
+  await expect(cells.getByText('shop', { exact: true })).toHaveCount(0)
+
+  await goTo(page, `audit?${new URLSearchParams({ draft })}`)
+  await page.getByRole('button', { name: 'Run audit' }).click()
+  await expect(
+    result.getByRole('row', { name: /caused by draft.*replica-count.*shop/ }).first(),
+  ).toBeVisible()
 })

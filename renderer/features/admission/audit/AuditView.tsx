@@ -3,7 +3,12 @@ import { Button, EmptyState, MultiSelect, SplitPane } from '#renderer/components
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
-import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
+import {
+  useNamespaces,
+  useSelectedNamespaces,
+  useStream,
+  withClusterScope,
+} from '#renderer/platform/live/index.ts'
 import { type AuditParams, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -42,7 +47,12 @@ export function AuditView({ context, params }: AuditViewProps) {
     !isStale && view?.state === 'invalid' && view.line !== undefined
       ? { line: view.line, message: view.error?.message ?? '' }
       : null
-  const scope = { context, policies: [...params.policies], namespaces: [...params.namespaces] }
+  const selected = useSelectedNamespaces(context)
+  // A draft's results are never filtered, because the policy would also apply in other namespaces.
+  const followsSelection =
+    params.namespaces.length === 0 && draft === null && run?.request.draft === undefined
+  const namespaces = followsSelection ? withClusterScope(selected) : [...params.namespaces]
+  const scope = { context, policies: [...params.policies], namespaces }
   const result =
     compare && (run === null || isStale) ? (
       <EmptyState
@@ -159,11 +169,11 @@ function AuditFilters({ context, params, onChange }: AuditFiltersProps) {
         allowsCustomValue
       />
       <MultiSelect
-        label="Namespaces"
+        label="Audit scope"
         options={names.map(name => ({ id: name, label: name }))}
         selected={params.namespaces}
         onChange={selected => onChange({ namespaces: selected })}
-        placeholder="all"
+        placeholder="whole cluster"
         note={
           incompleteContexts.length > 0
             ? 'Cannot list namespaces. Type the name of the namespace that you need.'

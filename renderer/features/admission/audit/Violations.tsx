@@ -47,7 +47,7 @@ export function Violations({ scope, audit, isDraft, isBackground }: ViolationsPr
       )}
       {view.total === 0 ? (
         <>
-          <NoResults view={view} audit={audit} isDraft={isDraft} />
+          <NoResults {...{ view, scope, audit, isDraft }} />
           <div className="action-row">{caveats}</div>
         </>
       ) : (
@@ -144,16 +144,20 @@ function Filters({
 
 function NoResults({
   view,
+  scope,
   audit,
   isDraft,
-}: Pick<ViolationsProps, 'audit' | 'isDraft'> & { readonly view: ViolationsView }): ReactNode {
+}: Pick<ViolationsProps, 'scope' | 'audit' | 'isDraft'> & { readonly view: ViolationsView }): ReactNode {
   if (view.isLoading) return <EmptyState title="Loading reports…" />
+  const noReportsTitle = scope.namespaces?.length
+    ? 'No violations are reported in the selected namespaces'
+    : 'No violations are reported'
   if (audit === null)
     return (
       <EmptyState
         title={
           view.hasReports && view.gaps.length === 0
-            ? 'No violations are reported'
+            ? noReportsTitle
             : 'Find existing objects that violate policies'
         }
         detail="An audit evaluates each object locally, as if it were submitted again. Nothing is changed in the cluster."

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { Matrix } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
-import { Button, EmptyState, ForbiddenState, NoMatches } from '#renderer/components/ui/index.ts'
+import { Button, Chip, EmptyState, ForbiddenState, NoMatches } from '#renderer/components/ui/index.ts'
 import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
 import { CsvMenu } from '#renderer/components/view/CsvMenu.tsx'
@@ -12,12 +12,15 @@ import { ConnectionBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { getSourceCaveats } from '#renderer/components/view/sourceCaveats.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
+import { useSelectedNamespaces } from '#renderer/platform/live/index.ts'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { getSourceGaps, type SourceLoadState } from '#shared/kube/index.ts'
 import { coverageLabels } from '#shared/policy/catalog/coverage.ts'
 import { type CatalogNamespace, coverageStates, type PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { listSourcePermissions } from '#shared/rbac/forbidden.ts'
 import { namespaceRef } from '../namespaceRef.ts'
+import { selectNamespaces } from '../policies/policyListings.ts'
 import styles from './Coverage.module.css'
 import { CoverageList } from './CoverageList.tsx'
 import { BindingReasons, StateLabel, stateMarks } from './CoverageResult.tsx'
@@ -25,7 +28,7 @@ import type { CoverageRow } from './coverageRows.ts'
 import { useCoverage } from './useCoverage.ts'
 
 interface CoverageViewProps extends ContextProps {
-  /** Empty shows the matrix of all namespaces. */
+  /** Empty shows the matrix of the namespaces selected in the top bar. */
   readonly namespace: string
 }
 
@@ -37,13 +40,18 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
   const [text, setText] = useState('')
   const [engine, setEngine] = useState('')
   const rows = useMemo(() => filterRows(allRows ?? [], text, engine), [allRows, text, engine])
-  const selectedNamespace = useMemo(
-    () => namespaces?.find(({ name }) => name === namespace) ?? { name: namespace, labels: null },
-    [namespaces, namespace],
+  const selected = useSelectedNamespaces(context)
+  const shown = useMemo(
+    () => selectNamespaces(namespaces, namespace === '' ? selected : [namespace]) ?? [],
+    [namespaces, namespace, selected],
   )
   if (allRows === null) return <LoadingOrError noun="coverage" error={error} />
   const openNamespace = (name: string): void =>
     navigate(formatAddress({ view: 'coverage', context, namespace: name }))
+  const [first] = shown
+  const missing = namespaces === null ? [] : shown.filter(({ labels }) => labels === null)
+  // The row of Pod Security always exists. On its own, it would suggest that no other policy applies.
+  const isUnreadable = namespaces === null && allRows.length === 1
   const gaps = [...getSourceGaps(sources), ...(error ? [error.message] : [])]
   const reset = (): void => {
     setText('')
@@ -60,39 +68,47 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
           value={engine}
           onChange={setEngine}
         />
-        <ChoiceFilter
-          label="Namespace:"
-          choices={namespaces?.map(({ name }) => name) ?? []}
-          allowsCustomValue={namespaces === null}
-          value={namespace}
-          onChange={openNamespace}
-        />
-        {namespace !== '' && <Button onPress={() => openNamespace('')}>Show matrix</Button>}
+        {namespace !== '' && (
+          <>
+            <strong>{`Namespace ${namespace}`}</strong>
+            <Button onPress={() => openNamespace('')}>Show matrix</Button>
+          </>
+        )}
+        {missing.length > 0 && (
+          <Chip tone="warning">{`Not found: ${formatNameList(missing.map(({ name }) => name))}`}</Chip>
+        )}
         <span className={viewStyles.gap} />
         <CaveatChip caveats={getSourceCaveats(sources)} />
         <CsvMenu name="coverage" getTable={() => ({ rows: toCsvRows(allRows, namespaces), gaps })} />
       </div>
       {rows.length === 0 ? (
         <NoMatches title="No policies or webhooks match the filter" onReset={reset} />
-      ) : namespace !== '' ? (
-        <div className={styles.page}>
-          {namespaces !== null && selectedNamespace.labels === null && (
-            <p className="note-text">{`Namespace ${namespace} was not found, so its labels are unknown.`}</p>
-          )}
-          <CoverageList key={namespace} context={context} rows={rows} namespace={selectedNamespace} />
-        </div>
-      ) : namespaces?.length ? (
-        <MatrixPane {...{ context, rows, namespaces }} onOpenNamespace={openNamespace} />
+      ) : isUnreadable && namespace === '' ? (
+        <Unavailable title="Coverage is not available" sources={sources} />
+      ) : first === undefined ? (
+        <Unavailable
+          title="Namespaces are not available"
+          sources={sources}
+          hint="Add a namespace in the top bar to see the policies and webhooks that may apply to it."
+        />
+      ) : namespace === '' ? (
+        <MatrixPane context={context} rows={rows} namespaces={shown} onOpenNamespace={openNamespace} />
       ) : (
-        <NoNamespaces sources={sources} />
+        <div className={styles.page}>
+          <CoverageList key={namespace} context={context} rows={rows} namespace={first} />
+        </div>
       )}
     </div>
   )
 }
 
-function NoNamespaces({ sources }: { readonly sources: readonly SourceLoadState[] }): ReactNode {
-  const title = 'Namespaces are not available'
-  const hint = 'Type a name under Namespace to see the policies and webhooks that may apply to it.'
+interface UnavailableProps {
+  readonly title: string
+  readonly sources: readonly SourceLoadState[]
+  readonly hint?: string
+}
+
+function Unavailable({ title, sources, hint }: UnavailableProps): ReactNode {
   const permissions = listSourcePermissions(sources)
   if (permissions.length > 0)
     return <ForbiddenState title={title} permissions={permissions} alternative={hint} />

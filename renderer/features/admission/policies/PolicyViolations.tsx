@@ -2,11 +2,11 @@ import type { ReactNode } from 'react'
 import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
 import { Section } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useSelectedNamespaces, useStream } from '#renderer/platform/live/index.ts'
+import { useSelectedNamespaces, useStream, withClusterScope } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import styles from '../detail/Detail.module.css'
 import type { PolicyRow } from './policyRows.ts'
-import { getRunScope, type PolicyAudit, withClusterScope } from './usePolicyAudit.ts'
+import { getRunScope, type PolicyAudit } from './usePolicyAudit.ts'
 import { describeBlindSpot, formatViolations } from './violations.ts'
 
 const query = { start: 0, count: 5 }

@@ -40,7 +40,7 @@ export function buildPolicyListings(
   selected: readonly string[] = [],
 ): readonly PolicyListing[] {
   const { policies } = catalog
-  const namespaces = selectNamespaces(catalog, selected)
+  const namespaces = selectNamespaces(catalog.namespaces, selected)
   const getEnforcement = createEnforcementResolver(namespaces)
   const entries = policies.flatMap(toListEntries)
   const shorten = createNameShortener(entries.map(({ name }) => name))
@@ -63,8 +63,9 @@ export function buildPolicyListings(
   })
 }
 
-function selectNamespaces(
-  { namespaces }: PolicyCatalog,
+/** A selected namespace that is missing or unreadable has unknown labels. */
+export function selectNamespaces(
+  namespaces: PolicyCatalog['namespaces'],
   selected: readonly string[],
 ): PolicyCatalog['namespaces'] {
   if (selected.length === 0) return namespaces

@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo } from 'react'
 import { useLatest } from '#renderer/components/ui/index.ts'
-import { useStream } from '#renderer/platform/live/index.ts'
+import { useStream, withClusterScope } from '#renderer/platform/live/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import { type ContextId, isLoading } from '#shared/kube/index.ts'
 import { backgroundLimits } from '#shared/policy/audit/background.ts'
@@ -88,11 +88,6 @@ export function usePolicyAudit(
     [summary, audit, auditedIds, isAuditing, catalog.isPartial],
   )
   return { run, results, isRunning, start: () => start(false), cancel: () => cancelAudit(key) }
-}
-
-/** Cluster-scoped objects belong to every selection of namespaces. */
-export function withClusterScope(namespaces: readonly string[]): string[] {
-  return namespaces.length === 0 ? [] : [...namespaces, '']
 }
 
 /** Selects this view's audit, since one that the user runs in Violations can cover fewer policies. */
