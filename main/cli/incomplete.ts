@@ -8,7 +8,7 @@ const bareErrorPattern = /^(?:[\w ]+: )?\S+ (?:"[^"]*" )?is forbidden: User /
 export function foldForbidden(messages: readonly string[]): readonly string[] {
   const parse = (message: string) => (bareErrorPattern.test(message) ? parseForbidden(message) : null)
   const permissions = messages.flatMap(message => parse(message) ?? [])
-  if (permissions.length === 0) return messages
+  if (permissions.length === 0) return messages.map(explainForbidden)
   return [
     ...messages.filter(message => parse(message) === null).map(explainForbidden),
     `Some reads are forbidden. Ask your platform team for permission to ${formatPermissions(permissions).join('; ')}.`,

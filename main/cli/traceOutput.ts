@@ -199,7 +199,8 @@ function formatUnknownVerdict(trace: Trace): string {
 /** States whether the dry run was skipped or matched the prediction. */
 function formatDryRunNote({ trace, check, predicted, isDryRunSkipped }: TracedRequest): readonly string[] {
   if (isDryRunSkipped) return ['  No dry run was sent, because the result depends on earlier documents.']
-  if (check === null && trace.gaps.some(({ kind }) => kind === 'denied'))
+  // A workload's Pod has no `predicted` of its own, and may already have been sent as a dry run.
+  if (check === null && predicted !== undefined && trace.gaps.some(({ kind }) => kind === 'denied'))
     return ['  Pass --dry-run to ask the API server, which needs no permission to read the policies.']
   if (check === null || predicted === undefined || check.differences.length > 0) return []
   return predicted === trace.verdict

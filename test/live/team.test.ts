@@ -89,6 +89,11 @@ it('sends the Pod of a dry run as the user, stores nothing, and explains its den
   expect(allowed.verdict).toMatch(/^(unknown|incomplete)$/)
   const denied = await tracePod(':latest')
   expect(denied).toMatchObject({ verdict: 'denied', podDryRun: { sender: 'team', status: { code: 422 } } })
+  const manifest = await editDeployment('shop', 'storefront', ':1.0', ':latest')
+  const traceAsText = async (flags: string) =>
+    (await gatehouse(`trace --operation update ${flags}`, manifest)).stdout
+  expect(await traceAsText('-f -')).toContain('Pass --dry-run')
+  expect(await traceAsText('--dry-run -f -')).not.toContain('Pass --dry-run')
   expect(await listPods()).toBe(before)
   const { stdout, stderr } = await gatehouse('why', denied.status.message)
   expect(stdout).toMatch(

@@ -299,7 +299,8 @@ it.each(['StatefulSet', 'DaemonSet'])(
       total: 1,
     }
     const withRestarts = await addRestarts(plan, [ref, deployment(name)])
-    expect(withRestarts.consequences.slice(plan.consequences.length)).toContainEqual(warning)
+    const added = withRestarts.consequences.slice(plan.consequences.length)
+    expect(added.filter(({ text }) => text.includes('OnDelete'))).toEqual([warning])
     expect((await planUndo(await send(withRestarts))).consequences).toContainEqual(warning)
   },
 )

@@ -116,10 +116,12 @@ export class KindWatch<Summary> {
       isSynced: watch.isSynced,
       ...loadStateOf(watch.phase.get(), watch.isSynced),
     }))
-    const read = parts.filter(({ isSynced, state }) => isSynced && state !== 'unreadable')
-    if (phase.phase === 'denied' && read.length > 0) {
-      const error = parts.find(({ state }) => state === 'unreadable')?.error ?? phase.error
-      return { ...base, state: 'live', error, namespaces: read.map(({ namespace }) => namespace) }
+    if (phase.phase === 'denied') {
+      const namespaces = parts.filter(({ state }) => state === 'live').map(({ namespace }) => namespace)
+      const error = parts.find(part => part.error)?.error ?? phase.error
+      if (namespaces.length > 0) return { ...base, state: 'live', error, namespaces }
+      const stale = parts.find(({ isSynced, state }) => isSynced && state === 'stale')
+      if (stale !== undefined) return { ...base, state: 'stale', since: stale.since ?? 0, error }
     }
     const { snapshotError } = this.#options.api.session.state.get()
     const loadState = loadStateOf(phase, this.#primary.watch.isSynced)

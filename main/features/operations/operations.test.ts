@@ -228,7 +228,7 @@ it.each(['nightly', 'a'.repeat(52), `${'b'.repeat(47)}.c-d`])('generates a valid
 it.each([
   [{}, /^Pods will be replaced/],
   [{ paused: true }, /not be replaced while the rollout is paused/],
-  [{ updateStrategy: { type: 'OnDelete' } }, /replaced only when you delete/],
+  [{ updateStrategy: { type: 'OnDelete' } }, /keep the old values until you delete/],
   [
     { updateStrategy: { rollingUpdate: { partition: 2 } } },
     /below spec.updateStrategy.rollingUpdate.partition/,

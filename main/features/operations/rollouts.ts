@@ -1,3 +1,4 @@
+import { onDeleteWarning, usesOnDelete } from '#main/features/writes/plan/onDelete.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { nestPodTemplate } from '#shared/kinds/index.ts'
 import { at, numberAt, textAt } from '#shared/kube/index.ts'
@@ -32,7 +33,7 @@ export const planRestart: Planner<'restart'> = async (ctx, targets) => {
 export function restartConsequences(targets: readonly Target[]): readonly Consequence[] {
   const rules = [
     [isPaused, 'warning', 'Pods will not be replaced while the rollout is paused.'],
-    [usesOnDelete, 'info', 'With the OnDelete update strategy, Pods are replaced only when you delete them.'],
+    [({ object }: Target) => usesOnDelete(object), onDeleteWarning.severity, onDeleteWarning.text],
     [isScaledToZero, 'info', 'The workload has 0 replicas, so there are no Pods to replace.'],
     [
       isPartitioned,
@@ -58,8 +59,6 @@ export function restartConsequences(targets: readonly Target[]): readonly Conseq
 const isPaused = ({ object }: Target): boolean => at(object, 'spec', 'paused') === true
 const isPartitioned = ({ object }: Target): boolean =>
   (numberAt(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0) > 0
-const usesOnDelete = ({ object }: Target): boolean =>
-  textAt(object, 'spec', 'updateStrategy', 'type') === 'OnDelete'
 const isScaledToZero = ({ object }: Target): boolean => numberAt(object, 'spec', 'replicas') === 0
 const usesRecreate = ({ object }: Target): boolean =>
   textAt(object, 'spec', 'strategy', 'type') === 'Recreate'

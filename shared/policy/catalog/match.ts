@@ -10,10 +10,17 @@ import type { FieldManager } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import type { CatalogField } from './types.ts'
 
-/** Namespaces do not count, because namespace selectors apply to them too. */
-export function matchesClusterKinds(rules: readonly Rule[], { resources }: ServedResources): boolean {
+/**
+ * Namespaces do not count, because namespace selectors apply to them too. A group whose discovery failed may
+ * have cluster-scoped kinds.
+ */
+export function matchesClusterKinds(
+  rules: readonly Rule[],
+  { resources, failedGroups }: ServedResources,
+): boolean {
   const kinds = resources.filter(({ namespaced, resource }) => !namespaced && resource !== 'namespaces')
   const matches = (rule: Rule): boolean =>
+    rule.apiGroups.some(group => failedGroups.has(group)) ||
     kinds.some(
       ({ group, resource }) =>
         exactOrWildcard(rule.apiGroups, group) &&

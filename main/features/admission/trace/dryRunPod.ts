@@ -1,4 +1,4 @@
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, isDryRunRejection } from '#main/cluster/api/index.ts'
 import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { PodDryRun, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
@@ -17,8 +17,7 @@ interface Workload {
 }
 
 /** Errors that make the dry run inconclusive, such as an existing Pod or a permission that the sender lacks. */
-const inconclusivePattern =
-  /already exists|cannot create resource "pods"|does not support dry run|cannot set blockOwnerDeletion/
+const inconclusivePattern = /already exists|cannot create resource "pods"|cannot set blockOwnerDeletion/
 
 interface SentPod {
   readonly response: DryRunResponse
@@ -66,7 +65,8 @@ export async function dryRunPod(
   const controller = request.user.username
   try {
     const { response, isController } = await sendPod(api, request, workload.user, signal)
-    if (inconclusivePattern.test(response.message)) return markUnconfirmed(response.message)
+    if (isDryRunRejection(response) || inconclusivePattern.test(response.message))
+      return markUnconfirmed(response.message)
     if (isController) return mergeDryRun(predicted, response)
     return mergeUserDryRun(predicted, response, { sender: workload.sender || 'the current user', controller })
   } catch (error) {

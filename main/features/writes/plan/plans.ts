@@ -8,7 +8,6 @@ import { type ContextId, matchesContextName, refKey } from '#shared/kube/index.t
 import type { FollowUps, PlannedRequest, PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { groupEffects } from './consequences.ts'
-import { onDeleteWarning, usesOnDelete } from './onDelete.ts'
 import { withPredictions } from './predictions.ts'
 import { getReadOnlyWarnings } from './readOnlyWarnings.ts'
 import { createReplicasPathLookup } from './scale.ts'
@@ -114,12 +113,7 @@ export class Plans {
       ...stored.plan,
       id: randomUUID(),
       steps: limitPreviewSize(steps),
-      consequences: [
-        ...stored.plan.consequences,
-        ...consequences,
-        ...groupEffects(added, ({ live }) => (usesOnDelete(live) ? [onDeleteWarning] : [])),
-        ...groupToolWarnings(added),
-      ],
+      consequences: [...stored.plan.consequences, ...consequences, ...groupToolWarnings(added)],
       confirmation: confirmIfNotPreviewed(added, stored.plan.confirmation),
       canSend: !stored.plan.isReadOnly && steps.some(isSendable),
     }
