@@ -11,6 +11,8 @@ it.each([
   ['l/core/v1/nodes', null, 'l/core/v1/nodes'],
   ['map?namespace=a', ['a'], 'map'],
   ['map?namespace=', [], 'map'],
+  ['coverage?namespace=a', ['a'], 'coverage'],
+  ['coverage', null, 'coverage'],
   ['events', null, 'events'],
 ])('%s shows its own namespaces until the selection changes', (path, linked, changed) => {
   const address = parseAddress(`#/c/prod/${path}`)

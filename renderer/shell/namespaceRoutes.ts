@@ -1,4 +1,4 @@
-/** Lists and the map keep namespaces in their URL, so that a link always opens the same objects. */
+/** Lists, the map and Coverage keep namespaces in their URL, so that a link always opens the same objects. */
 
 import type { Address } from '#renderer/routing/index.ts'
 import { isEqual, type ResourceInfo } from '#shared/kube/index.ts'
@@ -11,6 +11,7 @@ export function getLinkedNamespaces(
 ): readonly string[] | null {
   if (address.view === 'map' && address.namespace !== null)
     return address.namespace ? [address.namespace] : []
+  if (address.view === 'coverage' && address.namespace !== '') return [address.namespace]
   if (address.view !== 'list' || findKind(kinds, address.resource)?.namespaced === false) return null
   return address.query.namespaces
 }
@@ -24,5 +25,6 @@ export function withNamespaces(
   const linked = getLinkedNamespaces(address, kinds)
   if (linked === null || isEqual(linked, namespaces)) return address
   if (address.view === 'map') return { ...address, namespace: null, group: '' }
+  if (address.view === 'coverage') return { ...address, namespace: '' }
   return address.view === 'list' ? { ...address, query: { ...address.query, namespaces, row: 0 } } : address
 }

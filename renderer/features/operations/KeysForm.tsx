@@ -47,7 +47,7 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
     })
   const allRows = buildKeyRows(existingKeys, changes)
   const visibleRows = allRows.filter(({ key }) => key.toLowerCase().includes(filter.toLowerCase()))
-  const row = allRows.find(({ key }) => key === selectedKey) ?? allRows[0]
+  const row = visibleRows.find(({ key }) => key === selectedKey) ?? visibleRows[0]
   const validateName = (key: string) =>
     allRows.some(item => item.key === key) ? 'This key already exists.' : validateDataKey(key)
   const add = (key: string, bytes: ValueBytes) => {

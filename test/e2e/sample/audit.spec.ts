@@ -200,6 +200,14 @@ test('filters Coverage and Violations by the top bar, but not the results of a d
   await expect(result.getByRole('status').filter({ hasText: 'Done' })).toBeVisible()
   await expect(cells.getByText('labs', { exact: true }).first()).toBeVisible()
   await expect(cells.getByText('shop', { exact: true })).toHaveCount(0)
+  await expect(result).toContainText('Selected namespaces only')
+
+  await selector.click()
+  await page.getByRole('option', { name: 'labs', exact: true }).click()
+  await closeDialogs(page)
+  await goTo(page, 'audit?policy=labs-expiry')
+  await expect(result).toContainText('The audit has results for other policies or namespaces.')
+  await expect(result.getByRole('button', { name: 'Save' })).toBeVisible()
 
   await goTo(page, `audit?${new URLSearchParams({ draft })}`)
   await page.getByRole('button', { name: 'Run audit' }).click()

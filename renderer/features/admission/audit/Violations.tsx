@@ -39,6 +39,7 @@ export function Violations({ scope, audit, isDraft, isBackground }: ViolationsPr
   if (view === null || params === null) return <EmptyState title="Loading…" />
   // Changing the key remounts the table, so a new filter starts scrolled to the top.
   const tableKey = JSON.stringify({ ...params.query, start: 0, count: 0, sort: null })
+  const runId = audit === null || isBackground || audit.state === 'invalid' ? undefined : audit.runId
   const caveats = <CaveatChip caveats={getAuditCaveats(audit, view)} />
   return (
     <>
@@ -48,18 +49,21 @@ export function Violations({ scope, audit, isDraft, isBackground }: ViolationsPr
       {view.total === 0 ? (
         <>
           <NoResults {...{ view, scope, audit, isDraft }} />
-          <div className="action-row">{caveats}</div>
+          <div className="action-row">
+            {caveats}
+            {audit?.state === 'done' && runId !== undefined && <SaveMenu tableId={view.id} runId={runId} />}
+          </div>
         </>
       ) : (
         <div className={viewStyles.toolbar}>
           <Filters view={view} query={query} onChange={updateQuery} />
           <span className={viewStyles.gap} />
+          {Boolean(scope.namespaces?.length) && (
+            <span className={viewStyles.hint}>Selected namespaces only</span>
+          )}
           {view.isLoading && <span className={viewStyles.hint}>Loading reports…</span>}
           {caveats}
-          <SaveMenu
-            tableId={view.id}
-            runId={audit === null || isBackground || audit.state === 'invalid' ? undefined : audit.runId}
-          />
+          <SaveMenu tableId={view.id} runId={runId} />
         </div>
       )}
       {view.total > 0 && view.matchCount === 0 && (
@@ -168,11 +172,22 @@ function NoResults({
     return <EmptyState title="No violations found before the audit was canceled" />
   if (audit.state !== 'done') return null
   const totals = getCombinedTotals(audit)
-  if (totals.findings > 0) return <EmptyState title="No results for the selected policies and namespaces" />
   const policyCount = audit.policies + (audit.engines?.policies ?? 0)
   const isComplete =
     audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.truncations.length ===
       0 && !audit.skipsSecrets
+  if (totals.findings > 0)
+    return (
+      <EmptyState
+        tone={isComplete ? undefined : 'unknown'}
+        title={
+          isComplete
+            ? 'No results for the selected policies and namespaces'
+            : 'No matching results in the data that could be loaded'
+        }
+        detail="The audit has results for other policies or namespaces."
+      />
+    )
   const summary = isDraft ? describeDraftEffect(totals) : 'No violations found.'
   if (policyCount === 0)
     return isComplete ? (

@@ -20,7 +20,7 @@ import { coverageLabels } from '#shared/policy/catalog/coverage.ts'
 import { type CatalogNamespace, coverageStates, type PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { listSourcePermissions } from '#shared/rbac/forbidden.ts'
 import { namespaceRef } from '../namespaceRef.ts'
-import { selectNamespaces } from '../policies/policyListings.ts'
+import { resolveNamespaces } from '../policies/policyListings.ts'
 import styles from './Coverage.module.css'
 import { CoverageList } from './CoverageList.tsx'
 import { BindingReasons, StateLabel, stateMarks } from './CoverageResult.tsx'
@@ -42,7 +42,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
   const rows = useMemo(() => filterRows(allRows ?? [], text, engine), [allRows, text, engine])
   const selected = useSelectedNamespaces(context)
   const shown = useMemo(
-    () => selectNamespaces(namespaces, namespace === '' ? selected : [namespace]) ?? [],
+    () => resolveNamespaces(namespaces, namespace === '' ? selected : [namespace]) ?? [],
     [namespaces, namespace, selected],
   )
   if (allRows === null) return <LoadingOrError noun="coverage" error={error} />
@@ -51,7 +51,8 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
   const [first] = shown
   const missing = namespaces === null ? [] : shown.filter(({ labels }) => labels === null)
   // The row of Pod Security always exists. On its own, it would suggest that no other policy applies.
-  const isUnreadable = namespaces === null && allRows.length === 1
+  const isUnreadable =
+    allRows.length === 1 && sources.some(({ kind, state }) => kind !== 'Namespace' && state === 'unreadable')
   const gaps = [...getSourceGaps(sources), ...(error ? [error.message] : [])]
   const reset = (): void => {
     setText('')
@@ -79,7 +80,10 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
         )}
         <span className={viewStyles.gap} />
         <CaveatChip caveats={getSourceCaveats(sources)} />
-        <CsvMenu name="coverage" getTable={() => ({ rows: toCsvRows(allRows, namespaces), gaps })} />
+        <CsvMenu
+          name="coverage"
+          getTable={() => ({ rows: toCsvRows(allRows, shown.length === 0 ? null : shown), gaps })}
+        />
       </div>
       {rows.length === 0 ? (
         <NoMatches title="No policies or webhooks match the filter" onReset={reset} />

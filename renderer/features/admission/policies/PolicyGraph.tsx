@@ -2,7 +2,7 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useStream } from '#renderer/platform/live/index.ts'
+import { useSelectedNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { describeRules } from '#shared/admission/model/format.ts'
 import type {
@@ -52,10 +52,12 @@ export function PolicyGraph({ context, name, policy, namespaces, audit }: Policy
   }, [policy, namespaces, parameters, summary, audit.results])
   const hasParameters = hasObjects || policy.bindings.some(({ inlineValues }) => inlineValues)
   const isMissing = policy.ref === null && policy.resourceRules.length === 0
+  const hasSelection = useSelectedNamespaces(context).length > 0
   const headings = [
     'Policy',
     policy.bindings[0]?.caption ?? '',
-    'Namespaces',
+    // Unlike the table, the graph is not filtered by the top bar.
+    hasSelection ? 'All namespaces' : 'Namespaces',
     ...(hasParameters ? ['Parameter'] : []),
     'Result',
   ]

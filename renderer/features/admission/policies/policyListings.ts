@@ -40,7 +40,7 @@ export function buildPolicyListings(
   selected: readonly string[] = [],
 ): readonly PolicyListing[] {
   const { policies } = catalog
-  const namespaces = selectNamespaces(catalog.namespaces, selected)
+  const namespaces = resolveNamespaces(catalog.namespaces, selected)
   const getEnforcement = createEnforcementResolver(namespaces)
   const entries = policies.flatMap(toListEntries)
   const shorten = createNameShortener(entries.map(({ name }) => name))
@@ -64,7 +64,7 @@ export function buildPolicyListings(
 }
 
 /** A selected namespace that is missing or unreadable has unknown labels. */
-export function selectNamespaces(
+export function resolveNamespaces(
   namespaces: PolicyCatalog['namespaces'],
   selected: readonly string[],
 ): PolicyCatalog['namespaces'] {

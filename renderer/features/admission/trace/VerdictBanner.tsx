@@ -73,7 +73,7 @@ export function VerdictBanner({ verdict, request, links, dryRunLabel }: VerdictB
       {result !== null && (
         <p className="note-text">{formatDryRunResult(result, predicted?.trace.verdict, dryRunLabel)}</p>
       )}
-      {result === null && isAdmissionHidden && (
+      {result === null && isAdmissionHidden && !request.isKindOnly && (
         <p className="note-text">
           You cannot read all policies and webhooks. Run a dry run to see the API server’s response.
         </p>

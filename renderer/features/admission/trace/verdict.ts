@@ -74,8 +74,12 @@ export function getRequestVerdict(trace: Trace, subject: string): Verdict {
   if (verdict === 'allowed') {
     const warning = steps.find(step => getStepState(step) === 'warned')
     const count = trace.warnings.length
-    const auditNote = warning?.outcome === 'audited' ? ', because the rule that it violates only audits' : ''
-    const headline = `The ${subject} is allowed${count === 0 ? auditNote : ` with ${pluralize(count, 'warning')}`}`
+    const headline =
+      count > 0
+        ? `The ${subject} is allowed with ${pluralize(count, 'warning')}`
+        : warning?.outcome === 'audited'
+          ? `The ${subject} is allowed with an audit violation`
+          : `The ${subject} is allowed`
     if (findUnmodeledKind(trace) !== null)
       return createVerdict('unknown', `${headline}, but its validation was not checked`, warning, [])
     return createVerdict(count === 0 && warning === undefined ? 'good' : 'warning', headline, warning, [])

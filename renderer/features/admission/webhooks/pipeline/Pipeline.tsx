@@ -116,7 +116,7 @@ function describeFold(cards: readonly Card[], isAll: boolean): string {
     .join(', ')
   const first = cards[0]?.position
   return first === undefined
-    ? `${cards.length} ${isAll ? 'in all' : 'more'}: ${names}`
+    ? `${cards.length} ${isAll ? 'total' : 'more'}: ${names}`
     : `${first}–${cards.at(-1)?.position} ${names}`
 }
 
