@@ -12,7 +12,7 @@ export {
   mayContainMask,
   notSavedText,
 } from './masks.ts'
-export { getTextBeforeMask, maskMessages, maskQuotedSecrets } from './quotedData.ts'
+export { getTextBeforeMask, maskExcerpt, maskMessages, maskQuotedSecrets } from './quotedData.ts'
 export {
   containsSecretData,
   hideSecretData,

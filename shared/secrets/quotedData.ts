@@ -13,8 +13,13 @@ const openEndedPattern =
 const hintPattern = /patch: Invalid value|secret|stringData/i
 
 export function maskQuotedSecrets(message: string): string {
-  if (!hintPattern.test(message)) return message
-  const masked = message
+  return maskExcerpt(message, message)
+}
+
+/** Masks part of a message. Only the rest of the message may reveal that the data is a Secret's. */
+export function maskExcerpt(excerpt: string, message: string): string {
+  if (!hintPattern.test(message)) return excerpt
+  const masked = excerpt
     .replace(patchEchoPattern, 'patch: Invalid value')
     .replace(jsonDataPattern, `$1${hiddenValueText}`)
     .replace(openEndedPattern, `$1${hiddenValueText}`)

@@ -48,8 +48,10 @@ export function toUnescapedLine(original: string): string {
 
 /** How a line starts that was pasted after an error: with a shell prompt, a command or a manifest. */
 const unrelatedLineStarts = [
-  /(?:\S{0,128}[$#]|%)\s/,
-  /[➜❯λ]/,
+  /(?:\(\S{1,64}\) )?(?:\S{0,128}[$#]|%)\s/,
+  /(?:\(\S{1,64}\) )?[\w.-]{1,253}:\S{1,128} [\w.-]{1,64}[$#] /, // Bash on macOS
+  /\+{1,8} /, // `set -x` in a CI log
+  /(?:\S{1,128} ){0,4}[➜❯λ]/,
   /(?:\(\S{1,64}\) )?\[?[\w.-]{1,64}@[\w.-]{1,253}[: ](?:[~/]|[^\n]{0,256}[$%#>])/,
   /(?:PS )?[A-Z]:\\/,
   /(?:kubectl|helm|export) /,

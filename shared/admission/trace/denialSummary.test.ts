@@ -22,6 +22,11 @@ const prompts = [
   '[ada@laptop shop]$',
   '➜  shop git:(main)',
   '❯',
+  '~/shop main ❯',
+  '(venv) $',
+  'MacBook-Pro:shop ada$',
+  '+',
+  '++',
   'PS C:\\shop>',
 ]
 const suffixes = [
@@ -68,6 +73,10 @@ it.each([
   'Bearer ada123',
   'eyJada.eyJada.ada',
   '--token=ada123',
+  "--token 'ada123'",
+  '--from-literal=password="my ada123"',
+  '--set password=ada123',
+  '--set-string=password=ada123',
   '--from-literal=password=ada123',
 ])('leaves %s out of a report', text => {
   const report = formatDenialReport(
@@ -77,4 +86,17 @@ it.each([
   )
   expect(report).toMatch(/Message: Bad: .*\(hidden\) here/)
   expect(report).not.toContain('ada')
+})
+
+it.each([
+  '{"data":{"password":"aHVudGVyMg=="}}',
+  '{\\"data\\":{\\"password\\":\\"aHVudGVyMg==\\"}}',
+  '\n  data:\n    password: aHVudGVyMg==',
+  'map[data:map[password:aHVudGVyMg==]]',
+])('masks %j if only the text before the denial names a Secret', object => {
+  const { message } = summarize(
+    `error when creating "secret.yaml": admission webhook "a.example.com" denied the request: Bad: ${object}`,
+  )
+  expect(message).toMatch(/^Bad: .*hidden/)
+  expect(message).not.toContain('aHVudGVyMg')
 })

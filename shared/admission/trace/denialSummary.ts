@@ -1,11 +1,11 @@
 /** Explains a denial from its text alone, for a user who cannot read the policy or webhook. */
 
-import { cutAtUnrelatedLine, toUnescapedLine } from '#shared/admission/model/errorText.ts'
+import { toUnescapedLine } from '#shared/admission/model/errorText.ts'
 import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { hiddenText, maskQuotedSecrets } from '#shared/secrets/index.ts'
 import { truncate } from '#shared/text/index.ts'
 import { engineRuleKind } from './attribution.ts'
-import { type Denial, isMalfunction } from './denials.ts'
+import { type Denial, isMalfunction, readMessage } from './denials.ts'
 
 export interface DenialSummary {
   /** Empty if the text does not name the object. */
@@ -22,7 +22,7 @@ const objectPattern = /\b([a-z][a-z\d.-]{0,316}) "([\w.:-]{1,253})" is (?:forbid
 /** Paths in a home folder, which a pasted shell prompt or command can contain. */
 const localPathPattern = /(?:~|\/home|\/Users|\/root)\/[^\s"']*|\b[A-Z]:\\[^\s"']*/g
 const tokenPattern =
-  /(?<=\bBearer |--token[ =]|--from-literal[ =]|[?&#]token=)[^\s"']+|\beyJ[\w-]+\.[\w-]+\.[\w-]*/g
+  /(?<=\bBearer |--token[ =]|--from-literal[ =]|--set(?:-\w{4,7})?[ =]|[?&#]token=)(?:[^\s"']|"[^"]*"|'[^']*')+|\beyJ[\w-]+\.[\w-]+\.[\w-]*/g
 
 /** Removes the output of the next error from a denial's message. */
 export function cutAtNextError(message: string): string {
@@ -38,17 +38,14 @@ export function summarizeDenial(denial: Denial, text: string): DenialSummary {
   // The identifying phrase of RBAC and of most built-in plugins is part of their message.
   const includesPhrase = !/Policy|Webhook/.test(attribution.phase) && attribution.name === ''
   const message = includesPhrase
-    ? toUnescapedLine(cutAtUnrelatedLine(text.slice(start, start + maxMessageLength)))
+    ? readMessage(text.slice(start, start + maxMessageLength), text)
     : denial.message.replace(/^, ?/, '')
   return {
     request: [resource && `${resource} ${name}`, namespace && `in namespace ${namespace}`]
       .filter(Boolean)
       .join(' '),
     rule: describeRule(denial),
-    message: truncate(
-      cutAtNextError(maskQuotedSecrets(message)).replace(promptPattern, '').trim(),
-      maxMessageLength,
-    ),
+    message: truncate(cutAtNextError(message).replace(promptPattern, '').trim(), maxMessageLength),
   }
 }
 

@@ -7,6 +7,7 @@ import {
   maxErrorLength,
   toUnescapedLine,
 } from '#shared/admission/model/errorText.ts'
+import { maskExcerpt } from '#shared/secrets/index.ts'
 import {
   type Attribution,
   engineWarningPatterns,
@@ -29,7 +30,7 @@ export interface Denial {
   readonly isWarning: boolean
   /** The words that identify the denial, without whitespace. */
   readonly compactPhrase: string
-  /** The text after the phrase, up to the next denial. It can end with unrelated output. */
+  /** The text after the phrase, up to the next denial, without Secret data. It can end with unrelated output. */
   readonly message: string
   /** The namespace of the request. Empty if the text does not name it. */
   readonly namespace: string
@@ -93,7 +94,7 @@ function parse(original: string): readonly Denial[] {
       attribution: match.attribution,
       isWarning: match.isWarning,
       compactPhrase: compact.text.slice(match.start, match.end),
-      message: toUnescapedLine(cutAtUnrelatedLine(after)).replace(/^: ?/, ''),
+      message: readMessage(after, original).replace(/^: ?/, ''),
       namespace: lastCapture(before.replaceAll(' ', ''), objectNamespacePattern) || commandNamespace,
       name:
         objectNamePattern.exec(
@@ -103,6 +104,11 @@ function parse(original: string): readonly Denial[] {
       spans: match.spans.map(span => toOriginalSpan(compact, span)),
     }
   })
+}
+
+/** Masks twice: YAML is recognized by its line breaks, and wrapped JSON only without them. */
+export function readMessage(excerpt: string, text: string): string {
+  return maskExcerpt(toUnescapedLine(maskExcerpt(cutAtUnrelatedLine(excerpt), text)), text)
 }
 
 function findMatches(

@@ -4,7 +4,6 @@ import type { Sources } from '#main/cluster/live/index.ts'
 import { engineRuleKind } from '#shared/admission/trace/attribution.ts'
 import { type Denial, findDenials } from '#shared/admission/trace/denials.ts'
 import type { DenialCause } from '#shared/ipc/index.ts'
-import { maskQuotedSecrets } from '#shared/secrets/index.ts'
 import {
   findLimitRangeCause,
   findPluginCause,
@@ -25,7 +24,6 @@ export function createCauseReader(
 ): (sources: Sources, helmReleases: HelmRevisionReader) => readonly DenialCause[] {
   const denials = findDenials(text).map(denial => ({
     ...denial,
-    message: maskQuotedSecrets(denial.message),
     namespace: denial.namespace || namespace,
   }))
   return (sources, helmReleases) =>
