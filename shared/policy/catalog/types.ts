@@ -76,6 +76,8 @@ export interface CatalogBinding {
   readonly hasClusterKinds?: boolean
   /** True for a rule that never runs during admission, such as a cleanup rule. */
   readonly isBackgroundOnly?: boolean
+  /** True for a Kyverno rule that matches or excludes users, groups or roles. */
+  readonly selectsUsers?: boolean
   /** Descriptions of further restrictions within a namespace, such as an object selector. */
   readonly restrictions: readonly string[]
   /**

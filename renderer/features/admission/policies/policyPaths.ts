@@ -24,6 +24,7 @@ import {
   formatMissingResults,
   formatViolations,
   getPolicyViolations,
+  isAuditable,
   type PolicyResults,
 } from './violations.ts'
 
@@ -198,6 +199,8 @@ function getResult(
   if (violations?.count)
     return { ...(violations.byEffect.denied > 0 && { tone: 'warning' }), text: formatViolations(violations) }
   if (state === 'unknown' || violations?.isPartial) return { tone: 'unknown', text: 'Unknown' }
+  if (binding.resourceRules.length > 0 && !binding.resourceRules.some(isAuditable))
+    return { text: 'Not audited' }
   return violations?.isAudited
     ? { tone: 'good', text: 'No violations' }
     : { text: formatMissingResults(policy, results) }

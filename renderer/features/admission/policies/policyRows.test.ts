@@ -145,6 +145,16 @@ it.each([
     { matchConstraints: { resourceRules: rulesOf(matching('pods'), matching('configmaps', 'UPDATE')) } },
     {},
   ],
+  ...["request.operation != 'UPDATE'", 'oldObject == null'].map((guard): [string, object, object] => [
+    `passes if ${guard}`,
+    {
+      matchConstraints: {
+        resourceRules: [{ ...rulesOf(matching('pods'))[0], operations: ['CREATE', 'UPDATE'] }],
+      },
+      validations: [{ expression: `${guard} || has(object.metadata.labels)` }],
+    },
+    {},
+  ]),
   [
     'is bound only to updates',
     matching('pods', '*'),
@@ -169,4 +179,19 @@ it('draws a namespace only under the strictest mode of a Pod Security level', ()
   expect(
     branches.map(({ binding, paths }) => `${binding.actions} ${paths.map(path => path.namespaces)}`),
   ).toEqual(['Deny a', 'Warn b'])
+})
+
+it.each([
+  [{ resourceRules: rulesOf(matching('pods')) }, 'No violations'],
+  [{ resourceRules: rulesOf(matching('pods', 'DELETE')) }, 'Not audited'],
+  [{ resourceRules: rulesOf(matching('pods/exec', '*')) }, 'Not audited'],
+  [{ selectsUsers: true }, 'Unknown'],
+])('after a clean audit, draws an engine’s rule with %j as %s', (fields, text) => {
+  const { policies, namespaces } = createCatalog([namespace('shop'), policy('all'), binding('a', 'all')])
+  const branches = policies
+    .map(item => ({ ...item, webhooks: [], bindings: item.bindings.map(rule => ({ ...rule, ...fields })) }))
+    .flatMap(item =>
+      buildPolicyPaths({ policy: item, namespaces, parameters: [], results: createResults({}) }),
+    )
+  expect(branches).toMatchObject([{ paths: [{ result: { text } }] }])
 })

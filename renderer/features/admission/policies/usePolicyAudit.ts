@@ -7,8 +7,9 @@ import type { AuditRequest } from '#shared/ipc/index.ts'
 import { type ContextId, isLoading } from '#shared/kube/index.ts'
 import { backgroundLimits } from '#shared/policy/audit/background.ts'
 import { podSecurityKind } from '#shared/policy/audit/types.ts'
-import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
+import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { type AuditRun, cancelAudit, getPoliciesRunKey, startAudit, useAuditRun } from '../audit/runs.ts'
+import { type Fingerprints, getFingerprints } from './fingerprints.ts'
 import type { PolicyListing } from './policyListings.ts'
 import { canAudit, type PolicyResults } from './violations.ts'
 
@@ -19,9 +20,6 @@ const maxAgeMs = 300_000
 /** After a policy changes, the next audit waits this many times as long as the last one took. */
 const pauseFactor = 5
 const minPauseMs = 5000
-
-/** What decides a policy's results, apart from the audited objects, by policy ID. */
-type Fingerprints = ReadonlyMap<string, string>
 
 const auditedFingerprints = new WeakMap<AuditRequest, Fingerprints>()
 
@@ -48,7 +46,10 @@ export function usePolicyAudit(
     namespaces: withClusterScope(namespaces),
     ...getRunScope(run),
   }).value
-  const fingerprints = useMemo(() => getFingerprints(listings), [listings])
+  const fingerprints = useMemo(
+    () => getFingerprints(listings, catalog.namespaces),
+    [listings, catalog.namespaces],
+  )
   const audited = run && auditedFingerprints.get(run.request)
   const auditedIds = useMemo(
     () => new Set([...fingerprints].flatMap(([id, text]) => (audited?.get(id) === text ? [id] : []))),
@@ -98,23 +99,4 @@ export function getRunScope(run: AuditRun | null): { readonly run?: string } {
 function getDelayMs(previous: AuditRun | null): number {
   const pauseMs = Math.max(minPauseMs, pauseFactor * (previous?.view?.durationMs ?? 0))
   return Math.max(startDelayMs, (previous?.endedAt ?? 0) + pauseMs - Date.now())
-}
-
-function getFingerprints(listings: readonly PolicyListing[]): Fingerprints {
-  const groups = Map.groupBy(listings, ({ policy }) => policy.id)
-  const describe = ({ policy, enforcement }: PolicyListing): unknown => [
-    getInputs(policy),
-    enforcement.segments,
-  ]
-  return new Map([...groups].map(([id, members]) => [id, JSON.stringify(members.map(describe))]))
-}
-
-function getInputs({ changedAt, parameterRevision, resourceRules, rules, bindings }: CatalogPolicy): unknown {
-  const bindingInputs = bindings.map(({ id, restrictions, parameter, inlineValues }) => [
-    id,
-    restrictions,
-    parameter,
-    inlineValues,
-  ])
-  return [changedAt, parameterRevision, resourceRules, rules.map(({ code }) => code?.text), bindingInputs]
 }

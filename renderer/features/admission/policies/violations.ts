@@ -37,16 +37,19 @@ export function hasValidatingAction({ bindings }: CatalogPolicy): boolean {
   return bindings.some(({ actions }) => actions.some(action => ['Deny', 'Warn', 'Audit'].includes(action)))
 }
 
-/** An audit replays stored objects, so it cannot check deletions, subresources, Events or Leases. */
 export function canAudit(policy: CatalogPolicy): boolean {
   return (
     policy.supportedTools.includes('audit') &&
     hasValidatingAction(policy) &&
-    policy.resourceRules.some(
-      ({ operations, resources }) =>
-        operations.some(operation => ['*', 'CREATE', 'UPDATE'].includes(operation)) &&
-        resources.some(resource => /^(?!events$|leases$)[^/]+(\/\*)?$/.test(resource)),
-    )
+    policy.resourceRules.some(isAuditable)
+  )
+}
+
+/** An audit replays stored objects, so it cannot check deletions, subresources, Events or Leases. */
+export function isAuditable({ operations, resources }: Rule): boolean {
+  return (
+    operations.some(operation => ['*', 'CREATE', 'UPDATE'].includes(operation)) &&
+    resources.some(resource => /^(?!events$|leases$)[^/]+(\/\*)?$/.test(resource))
   )
 }
 
@@ -103,9 +106,19 @@ export function describeBlindSpot({
   bindings,
   webhooks,
 }: CatalogPolicy): string | null {
-  if (rules.some(({ code }) => /\buserInfo\b|\bauthorizer\b/.test(code?.text ?? '')))
+  const readsUser = rules.some(({ code }) => /\buserInfo\b|\bauthorizer\b/.test(code?.text ?? ''))
+  if (readsUser || bindings.some(({ selectsUsers }) => selectsUsers))
     return 'The result depends on who makes the request, and the audit assumes an administrator.'
   const matchesCreate = ({ operations }: Rule): boolean => exactOrWildcard(operations, 'CREATE')
+  const matchesBoth = resourceRules.some(
+    rule => matchesCreate(rule) && exactOrWildcard(rule.operations, 'UPDATE'),
+  )
+  const readsOperation = rules.some(
+    ({ code }) => code?.language === 'cel' && /\boldObject\b|['"](CREATE|UPDATE)['"]/.test(code.text),
+  )
+  // Many templates of Gatekeeper's library read the operation only to exempt updates.
+  if (matchesBoth && readsOperation && !bindings.some(({ caption }) => caption === 'Constraint'))
+    return 'The audit checks only CREATE requests for this policy, and its expressions treat updates differently.'
   const skipsUpdates = resourceRules.some(rule => !matchesCreate(rule) && rule.operations.includes('UPDATE'))
   const hasOtherBinding = bindings.some(binding => !binding.resourceRules.every(matchesCreate))
   return webhooks === undefined && resourceRules.some(matchesCreate) && (skipsUpdates || hasOtherBinding)

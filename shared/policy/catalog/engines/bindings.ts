@@ -20,6 +20,9 @@ import { toParameterValues } from '../parameterValues.ts'
 import type { CatalogBinding, CoverageOutcome } from '../types.ts'
 import { type EngineCluster, findWebhookProblem } from './problems.ts'
 
+const objectFields = ['name', 'names', 'selector', 'annotations']
+const userFields = ['subjects', 'roles', 'clusterRoles']
+
 /** Returns the raw rule object of a legacy Kyverno policy. */
 export const getRawRule = ({ object }: EnginePolicy, field: string): unknown =>
   listAt(object, 'spec', 'rules')[Number(/^spec\.rules\[(\d+)\]$/.exec(field)?.[1])]
@@ -54,6 +57,7 @@ export function toCatalogBindings(
       : [...conditions, ...(isNative ? [] : getWebhookConditions(policy, check, cluster))],
     hasClusterKinds: policy.ref.namespace === '' && matchesClusterKinds(resources, cluster.servedApis),
     isBackgroundOnly: check.webhook === null && rule.type !== 'validate',
+    selectsUsers: hasMatchField(getRawRule(policy, rule.field), userFields),
     restrictions: describeMatchFilters(policy, check),
     ...(outcomeOverride && { outcomeOverride }),
     parameter: null,
@@ -133,6 +137,11 @@ function getOutcomeOverride(
     : null
 }
 
+function hasMatchField(rawRule: unknown, fields: readonly string[]): boolean {
+  const json = JSON.stringify([at(rawRule, 'match'), at(rawRule, 'exclude')])
+  return fields.some(field => json.includes(`"${field}":`))
+}
+
 function describeMatchFilters(policy: EnginePolicy, { binding, rule }: EngineCheck): readonly string[] {
   const match = at((binding ?? policy).object, 'spec', 'match')
   const selector = describeSelector(
@@ -143,10 +152,7 @@ function describeMatchFilters(policy: EnginePolicy, { binding, rule }: EngineChe
   const conditions = rule.expressions.filter(({ role }) => role === 'condition').map(({ label }) => label)
   const rawRule = getRawRule(policy, rule.field)
   const hasRuleFilters =
-    at(rawRule, 'preconditions') !== undefined ||
-    /"(names?|selector|annotations|subjects|roles|clusterRoles)":/.test(
-      JSON.stringify([at(rawRule, 'match'), at(rawRule, 'exclude')]),
-    )
+    at(rawRule, 'preconditions') !== undefined || hasMatchField(rawRule, [...objectFields, ...userFields])
   const exceptions = policy.exceptions.map(({ ref }) => `${ref.namespace}/${ref.name}`)
   return [
     selector && `Only objects with ${selector}.`,

@@ -177,3 +177,13 @@ it('links an expression to its rule', () => {
     row?.ref && enginePolicyParams({ kind: row.kind, ref: row.ref }, null, 'spec.validations[0].expression')
   expect(params).toEqual({ policy: row?.id, rule: row?.rules[0]?.path })
 })
+
+it.each([
+  ['{clusterRoles: [cluster-admin]}', true],
+  ['{subjects: [{kind: Group, name: ops}]}', true],
+  ['{resources: {names: [roles]}}', false],
+])('knows whether a Kyverno rule that excludes %s selects users', (filter, selectsUsers) => {
+  const rule = `{name: a, match: {any: [{resources: {kinds: [Pod]}}]}, exclude: {any: [${filter}]}, validate: {deny: {}}}`
+  const policy = engineObject('kyverno.io/v1', 'ClusterPolicy', 'a', `spec: {rules: [${rule}]}`)
+  expect(buildRows([policy, kyvernoWebhook()])).toMatchObject([{ bindings: [{ selectsUsers }] }])
+})
