@@ -30,8 +30,8 @@ it.each([
     { shop: live, labs: stale },
     { state: 'live', error: outage, namespaces: ['shop'] },
   ],
-  [{ shop: stale }, { state: 'stale', since: 5, error: outage, namespaces: [] }],
-])('counts a namespace as read only while its watch is live: %j', (phases, expected) => {
+  [{ shop: stale }, { state: 'stale', since: 5, error: outage, namespaces: ['shop'] }],
+])('never reports a stale namespace as live: %j', (phases, expected) => {
   const status = getStatus(phases)
   expect({ ...status, namespaces: status.namespaces.toSorted() }).toMatchObject(expected)
 })

@@ -120,8 +120,10 @@ export class KindWatch<Summary> {
       const namespaces = parts.filter(({ state }) => state === 'live').map(({ namespace }) => namespace)
       const error = parts.find(part => part.error)?.error ?? phase.error
       if (namespaces.length > 0) return { ...base, state: 'live', error, namespaces }
-      const stale = parts.find(({ isSynced, state }) => isSynced && state === 'stale')
-      if (stale !== undefined) return { ...base, state: 'stale', since: stale.since ?? 0, error }
+      const stale = parts.filter(({ isSynced, state }) => isSynced && state === 'stale')
+      const since = stale[0]?.since ?? 0
+      if (stale.length > 0)
+        return { ...base, state: 'stale', since, error, namespaces: stale.map(({ namespace }) => namespace) }
     }
     const { snapshotError } = this.#options.api.session.state.get()
     const loadState = loadStateOf(phase, this.#primary.watch.isSynced)

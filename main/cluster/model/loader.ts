@@ -217,7 +217,8 @@ export class GraphLoader {
 
 function availabilityOf({ status, isSynced }: Watch, namespace: string): Availability {
   if (status === null) return 'loading'
-  if (status.state === 'stale') return isSynced ? 'known' : 'unreadable'
+  if (status.state === 'stale')
+    return isSynced || status.namespaces.includes(namespace) ? 'known' : 'unreadable'
   if (status.state !== 'live') return status.state
   return status.error === null || status.namespaces.includes(namespace) ? 'known' : 'unreadable'
 }
