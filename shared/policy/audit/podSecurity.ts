@@ -86,6 +86,14 @@ const effectsByMode = [
 /** Policy names cannot contain a colon. */
 export const isPodSecurityLevel = (name: string): boolean => /^(baseline|restricted):/.test(name)
 
+/** The levels that a namespace's labels set, other than `privileged`. */
+export function listPodSecurityLevels(namespace: string, cluster: ClusterState): readonly string[] {
+  const lookup = findNamespace(namespace, cluster)
+  if (lookup.type === 'missing' || lookup.type === 'unknown') return []
+  const levels = readPolicy(objectOf(lookup.namespace.metadata.labels))
+  return effectsByMode.map(([mode]) => formatLevel(levels[mode])).filter(isPodSecurityLevel)
+}
+
 /** Checks a Pod or a Pod template against its namespace's levels. Each level reports its strictest mode. */
 export function auditPodSecurity(object: KubeObject, cluster: ClusterState): readonly AuditFinding[] {
   const formatViolations = object.kind === 'ReplicaSet' ? null : createPodCheck(object, cluster.minor)

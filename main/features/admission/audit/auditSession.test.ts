@@ -288,6 +288,7 @@ it('reports the strictest Pod Security mode of each level that a Pod violates', 
     'host warned restricted:latest',
     'plain warned restricted:latest',
   ])
+  expect(session.view().policies).toBe(2)
 })
 
 it('reads no Secret parameter in the background, and lists nothing for an unbound policy', async () => {

@@ -31,6 +31,7 @@ import {
   auditPodSecurity,
   getLevelChange,
   isPodSecurityLevel,
+  listPodSecurityLevels,
   podSecurityResources,
 } from '#shared/policy/audit/podSecurity.ts'
 import { PolicyComparer, withoutKind } from '#shared/policy/audit/policyComparison.ts'
@@ -91,6 +92,8 @@ export class AuditRun {
   #templateResources: readonly ResourceInfo[] = []
   #enginePolicyNames: readonly string[] = []
   #policyCount = 0
+  /** The audited Pod Security levels, each of which counts as a policy. */
+  readonly #podSecurityLevels = new Set<string>()
   #skipsSecrets = false
 
   /** @param isCanceled returns true if the current batch was canceled, in which case it is not counted */
@@ -228,11 +231,17 @@ export class AuditRun {
 
   #withPodSecurity(result: ObjectAuditResult, object: KubeObject, cluster: ClusterState): ObjectAuditResult {
     if (!this.#checksPodSecurity) return result
-    const isSelected = ({ policy }: AuditFinding): boolean =>
-      policy === '' || (this.#config.policies?.includes(policy) ?? true)
+    const isSelected = (level: string): boolean =>
+      level === '' || (this.#config.policies?.includes(level) ?? true)
+    const { namespace } = object.metadata
+    const levels = namespace ? listPodSecurityLevels(namespace, cluster) : []
+    for (const level of levels.filter(isSelected)) this.#podSecurityLevels.add(level)
     return {
       ...result,
-      findings: [...result.findings, ...auditPodSecurity(object, cluster).filter(isSelected)],
+      findings: [
+        ...result.findings,
+        ...auditPodSecurity(object, cluster).filter(({ policy }) => isSelected(policy)),
+      ],
     }
   }
 
@@ -389,7 +398,7 @@ export class AuditRun {
       isWaiting: this.#isWaiting(dependencies),
       resources: this.#resources,
       engineResources: this.#engineResources,
-      policyCount: this.#policyCount,
+      policyCount: this.#policyCount + this.#podSecurityLevels.size,
       engines: this.#engineCounter.result(),
       engineNames: this.#enginePolicyNames,
       queries: [],
