@@ -57,7 +57,8 @@ export function PlanReview(props: PlanReviewProps) {
       const { run } = await engine.call('writes.send', {
         plan: id,
         typed,
-        steps: [...getRunSteps(steps, indexes)],
+        // Restarts follow the steps of the change. They are optional, so a rejected one is not a failure.
+        steps: getRunSteps(steps, indexes).filter(index => index < plan.steps.length || indexes.has(index)),
       })
       showRun(run)
       onSent?.(run)

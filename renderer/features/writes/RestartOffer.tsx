@@ -3,8 +3,11 @@ import { renderBreaks, renderNotes } from '#renderer/components/forecast/Breaks.
 import { RowList } from '#renderer/components/forecast/layout.tsx'
 import { failedVerdict, getPlanVerdict } from '#renderer/components/forecast/verdict.ts'
 import { Checkbox, Consequences, Section, StatusIcon } from '#renderer/components/ui/index.ts'
+import { summarizeDenial } from '#shared/admission/trace/denialSummary.ts'
+import { findDenials } from '#shared/admission/trace/denials.ts'
 import type { Impact, PlanStep } from '#shared/ipc/index.ts'
 import { refKey } from '#shared/kube/index.ts'
+import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { formatErrorWithCauses } from './format.ts'
 import { StepDetail, type StepLinkOptions } from './StepDetail.tsx'
 import type { Restarts } from './useRestarts.ts'
@@ -25,7 +28,7 @@ export function RestartOffer(props: RestartOfferProps): ReactNode {
   const stepsByObject = new Map(steps.map(step => [step.ref && refKey(step.ref), step]))
   const rows = [...Map.groupBy(notes, ({ object: { ref } }) => ref && refKey(ref))].map(([key, group]) => {
     const step = stepsByObject.get(key)
-    const problem = step?.problem && formatErrorWithCauses(step.problem)
+    const problem = step && describeProblem(step)
     return (
       <li key={key}>
         <Checkbox
@@ -63,10 +66,21 @@ export function RestartOffer(props: RestartOfferProps): ReactNode {
   )
 }
 
-/** Whether the dry run shows more than the annotation that a restart sets. */
-function hasSurprise({ warnings, changes }: PlanStep): boolean {
+function describeProblem({ problem }: PlanStep): string | undefined {
+  if (problem === undefined) return undefined
+  const text = formatErrorWithCauses(problem)
+  const [denial] = findDenials(text)
+  if (denial === undefined || denial.attribution.failure || denial.attribution.phase === 'authorization')
+    return explainForbidden(text)
+  return `Restart denied: ${summarizeDenial(denial, text).message}`
+}
+
+/** Whether the dry run failed, or shows more than the annotation that a restart sets. */
+function hasSurprise({ problem, warnings, changes }: PlanStep): boolean {
   return (
-    warnings.length > 0 || changes.some(({ cause }) => cause.by === 'admission' || cause.by === 'unknown')
+    problem !== undefined ||
+    warnings.length > 0 ||
+    changes.some(({ cause }) => cause.by === 'admission' || cause.by === 'unknown')
   )
 }
 
