@@ -69,7 +69,9 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   const problems = isFailure.includes(true) ? await readProblems(source) : null
   const incomplete = new Set(
     denials.length === 0
-      ? ['Error not recognized. Pass the text of an error, not the name of an object.']
+      ? [
+          'Error not recognized. Pass the text of an error, not the name of an object. To check a rejected manifest, use the trace command.',
+        ]
       : [],
   )
   // Keyed by the text output, because kubectl repeats an error for each object.
@@ -78,10 +80,11 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   for (const [index, { state, targets, note, gap }] of results.entries()) {
     const denial = denials[index]
     if (state === 'unknown' && denial !== undefined && denial.attribution.failure === undefined) {
-      const summary = summarizeDenial(denial, text)
+      const summary = summarizeDenial({ ...denial, namespace: denial.namespace || params.namespace }, text)
       const lines = [
         summary.rule,
         ...indentLines(summary.message),
+        ...(summary.request ? indentLines(`Request: ${summary.request}, context ${entry.name}`) : []),
         ...indentLines(describeNextStep(denial, summary)),
       ]
       const cause = { object: null, rule: summary.rule, reason: summary.message, isWarning: denial.isWarning }

@@ -100,6 +100,9 @@ it('sends the Pod of a dry run as the user, stores nothing, and explains its den
     /^ValidatingAdmissionPolicy pinned-images, binding .*\n {2}Images must not use the latest tag\.\n/,
   )
   expect(stderr).toContain('permission to list validatingadmissionpolicies')
+  expect((await gatehouse('why -n shop', denied.status.message)).stdout).toMatch(
+    /Request: pods \S+ in namespace shop, context \S/,
+  )
 })
 
 it('reads the labels of a Namespace with get', async () => {
