@@ -6,7 +6,7 @@ import type { Trace } from '#shared/apiserver/request/types.ts'
 import type { KnownFunction } from '#shared/cel/kubernetes/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PolicyComparison } from '#shared/policy/audit/comparisonVerdict.ts'
-import type { AuditGroup, AuditTotals, EngineAudit } from '#shared/policy/audit/types.ts'
+import type { AuditGroup, AuditTotals, CheckedScope, EngineAudit } from '#shared/policy/audit/types.ts'
 import type { ParameterObject } from '#shared/policy/catalog/parameterValues.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
@@ -179,6 +179,8 @@ export interface AuditView {
   readonly assumptions: readonly string[]
   /** True if a policy matches Secrets, which a background audit does not list. */
   readonly skipsSecrets?: true
+  /** Set when the audit is done. */
+  readonly checked?: readonly CheckedScope[]
 }
 
 export interface AuditFile {

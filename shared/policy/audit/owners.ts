@@ -1,8 +1,8 @@
-/** Returns an object's top-level owner. */
 import { parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule } from './labels.ts'
 import type { AuditedObject, AuditFinding } from './types.ts'
 
+/** Returns an object's top-level owner. */
 export type OwnerResolver = (object: AuditedObject) => AuditedObject
 
 export interface OwnerRow extends AuditFinding {
@@ -20,6 +20,11 @@ export const ownerDepth = ({ kind }: { readonly kind: string }): number =>
 /** Omits the API group of workloads, because older Gatekeeper versions do not report it. */
 export const objectKey = ({ apiVersion, kind, namespace, name }: AuditedObject): string =>
   `${isWorkloadKind(kind) ? '' : parseApiVersion(apiVersion).group}/${kind}/${namespace}/${name}`
+
+/** Admission treats a Namespace as being in itself. */
+export function namespaceOf({ apiVersion, kind, namespace, name }: AuditFinding['object']): string {
+  return kind === 'Namespace' && parseApiVersion(apiVersion).group === '' ? name : namespace
+}
 
 /** Kyverno generates `autogen-` rules for workloads from a Pod rule. Returns the name of that rule. */
 export function toPodRule(rule: string | undefined): string | undefined {

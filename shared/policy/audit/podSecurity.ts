@@ -21,7 +21,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { ImpactItem } from './impact.ts'
-import type { AuditFinding } from './types.ts'
+import type { AuditFinding, Coverage } from './types.ts'
 import { podSecurityKind } from './types.ts'
 
 export interface LevelChange {
@@ -66,9 +66,13 @@ export function podSecurityResources(
   )
 }
 
+function getPodOrTemplate(object: KubeObject): KubeObject | ReturnType<typeof getWorkloadTemplate> {
+  return object.apiVersion === 'v1' && object.kind === 'Pod' ? object : getWorkloadTemplate(object)
+}
+
 /** Returns a function that lists the checks that a Pod or a Pod template fails. Null for other objects. */
 function createPodCheck(object: KubeObject, serverMinor: number): ((level: LevelVersion) => string) | null {
-  const template = object.apiVersion === 'v1' && object.kind === 'Pod' ? object : getWorkloadTemplate(object)
+  const template = getPodOrTemplate(object)
   if (template === undefined) return null
   const pod = toCheckedPod(objectOf(template.metadata), objectOf(template.spec))
   return level =>
@@ -86,12 +90,20 @@ const effectsByMode = [
 /** Policy names cannot contain a colon. */
 export const isPodSecurityLevel = (name: string): boolean => /^(baseline|restricted):/.test(name)
 
-/** The levels that a namespace's labels set, other than `privileged`. */
-export function listPodSecurityLevels(namespace: string, cluster: ClusterState): readonly string[] {
-  const lookup = findNamespace(namespace, cluster)
+/** The levels that apply to a Pod or a Pod template, other than `privileged`. */
+export function getPodSecurityCoverage(object: KubeObject, cluster: ClusterState): readonly Coverage[] {
+  if (object.kind === 'ReplicaSet' || getPodOrTemplate(object) === undefined) return []
+  const lookup = findNamespace(object.metadata.namespace ?? '', cluster)
   if (lookup.type === 'missing' || lookup.type === 'unknown') return []
   const levels = readPolicy(objectOf(lookup.namespace.metadata.labels))
-  return effectsByMode.map(([mode]) => formatLevel(levels[mode])).filter(isPodSecurityLevel)
+  return effectsByMode
+    .map(([mode]) => ({
+      kind: podSecurityKind,
+      policy: formatLevel(levels[mode]),
+      operation: 'CREATE',
+      isEnforced: mode === 'enforce',
+    }))
+    .filter(({ policy }) => isPodSecurityLevel(policy))
 }
 
 /** Checks a Pod or a Pod template against its namespace's levels. Each level reports its strictest mode. */

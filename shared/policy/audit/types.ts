@@ -84,6 +84,14 @@ export interface Coverage extends Partial<Pick<EngineRuleId, 'engine' | 'binding
   readonly isEnforced: boolean
 }
 
+/** Where a policy matched at least one audited object. */
+export interface CheckedScope extends Pick<Coverage, 'kind' | 'policy'> {
+  /** The name of a Gatekeeper constraint or a Kyverno rule. */
+  readonly binding: string | undefined
+  /** An empty name stands for cluster-scoped objects. */
+  readonly namespaces: readonly string[]
+}
+
 export type AuditChange = 'new' | 'gone' | 'same'
 
 /** Findings with the same policy, binding, effect and message. */

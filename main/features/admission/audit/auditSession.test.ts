@@ -288,7 +288,10 @@ it('reports the strictest Pod Security mode of each level that a Pod violates', 
     'host warned restricted:latest',
     'plain warned restricted:latest',
   ])
-  expect(session.view().policies).toBe(2)
+  expect(session.view()).toMatchObject({
+    policies: 2,
+    checked: ['baseline:latest', 'restricted:latest'].map(policy => ({ policy, namespaces: ['a'] })),
+  })
 })
 
 it('reads no Secret parameter in the background, and lists nothing for an unbound policy', async () => {

@@ -156,6 +156,7 @@ export class AuditSession {
       gaps: this.#gaps,
       assumptions: this.#assumptions,
       ...(this.#progress?.skipsSecrets && { skipsSecrets: true }),
+      ...(this.#progress?.checked && { checked: this.#progress.checked }),
     }
   }
 
@@ -231,7 +232,7 @@ export class AuditSession {
     try {
       await this.#prepare()
       await this.#auditObjects()
-      if (this.#options.review) this.#progress = await this.#runJob({ type: 'endAudit' })
+      this.#progress = await this.#runJob({ type: 'endAudit' })
       this.#finish('done')
     } catch (error) {
       if (this.#readController.signal.aborted || isCanceled(error)) this.#finish('cancelled')

@@ -6,7 +6,7 @@ import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { DeniedUpdates } from '#shared/policy/audit/deniedUpdates.ts'
 import type { ImpactGroup } from '#shared/policy/audit/impact.ts'
 import type { ComparisonResults } from '#shared/policy/audit/policyComparison.ts'
-import type { AuditGroup, AuditTotals, EngineAudit } from '#shared/policy/audit/types.ts'
+import type { AuditGroup, AuditTotals, CheckedScope, EngineAudit } from '#shared/policy/audit/types.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 
 export interface AuditConfig {
@@ -62,6 +62,8 @@ export interface AuditProgress {
   /** The subset of `resources` matched only by engine policies, as `group/resource`. */
   readonly engineResources: readonly string[]
   readonly policyCount: number
+  /** Set after the last batch. */
+  readonly checked?: readonly CheckedScope[]
   /** Null if the cluster has no policy engine. */
   readonly engines: EngineAudit | null
   /** The names of all engine policies and constraints. */

@@ -30,8 +30,8 @@ import { ownerDepth } from '#shared/policy/audit/owners.ts'
 import {
   auditPodSecurity,
   getLevelChange,
+  getPodSecurityCoverage,
   isPodSecurityLevel,
-  listPodSecurityLevels,
   podSecurityResources,
 } from '#shared/policy/audit/podSecurity.ts'
 import { PolicyComparer, withoutKind } from '#shared/policy/audit/policyComparison.ts'
@@ -45,9 +45,11 @@ import type {
   AuditFinding,
   UnevaluatedRule,
 } from '#shared/policy/audit/types.ts'
+import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import { bindingKinds, isAdmissionKind, policyKinds } from '../policies.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { BatchDeadline } from './batchDeadline.ts'
+import { CheckedScopes } from './checkedScopes.ts'
 import { EngineCounter } from './engineCounter.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
 import { type ObjectResults, ReviewCounter } from './reviewCounter.ts'
@@ -92,8 +94,7 @@ export class AuditRun {
   #templateResources: readonly ResourceInfo[] = []
   #enginePolicyNames: readonly string[] = []
   #policyCount = 0
-  /** The audited Pod Security levels, each of which counts as a policy. */
-  readonly #podSecurityLevels = new Set<string>()
+  readonly #checked = new CheckedScopes()
   #skipsSecrets = false
 
   /** @param isCanceled returns true if the current batch was canceled, in which case it is not counted */
@@ -209,10 +210,10 @@ export class AuditRun {
     return this.#getProgress(getDependencies())
   }
 
-  /** Completes the impact of a review after the last batch. */
+  /** Completes the results after the last batch. */
   end(): AuditProgress {
     this.#review?.end()
-    return this.#getProgress([])
+    return { ...this.#getProgress([]), checked: this.#checked.list() }
   }
 
   /** One page of the native and engine findings. */
@@ -231,17 +232,12 @@ export class AuditRun {
 
   #withPodSecurity(result: ObjectAuditResult, object: KubeObject, cluster: ClusterState): ObjectAuditResult {
     if (!this.#checksPodSecurity) return result
-    const isSelected = (level: string): boolean =>
-      level === '' || (this.#config.policies?.includes(level) ?? true)
-    const { namespace } = object.metadata
-    const levels = namespace ? listPodSecurityLevels(namespace, cluster) : []
-    for (const level of levels.filter(isSelected)) this.#podSecurityLevels.add(level)
+    const isSelected = ({ policy }: Pick<AuditFinding, 'policy'>): boolean =>
+      policy === '' || (this.#config.policies?.includes(policy) ?? true)
     return {
       ...result,
-      findings: [
-        ...result.findings,
-        ...auditPodSecurity(object, cluster).filter(({ policy }) => isSelected(policy)),
-      ],
+      findings: [...result.findings, ...auditPodSecurity(object, cluster).filter(isSelected)],
+      coverage: [...result.coverage, ...getPodSecurityCoverage(object, cluster).filter(isSelected)],
     }
   }
 
@@ -293,6 +289,7 @@ export class AuditRun {
       )
       this.#findings.push(...counter.findings.slice(previousCount))
     }
+    for (const { coverage } of [...native, ...engines]) this.#checked.add(object, coverage)
     const isNative = info !== null && !this.#engineResources.includes(resourceKey(info))
     add(this.#counter, native, isNative && !this.#templateResources.includes(info) ? 1 : 0)
     add(this.#engineCounter, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
@@ -398,7 +395,7 @@ export class AuditRun {
       isWaiting: this.#isWaiting(dependencies),
       resources: this.#resources,
       engineResources: this.#engineResources,
-      policyCount: this.#policyCount + this.#podSecurityLevels.size,
+      policyCount: this.#policyCount + this.#checked.count(podSecurityKind),
       engines: this.#engineCounter.result(),
       engineNames: this.#enginePolicyNames,
       queries: [],

@@ -10,7 +10,7 @@ import type {
 } from '#shared/ipc/index.ts'
 import { compareNames, omitUndefined, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, isViolation, ruleLabel } from '#shared/policy/audit/labels.ts'
-import { groupByOwner, type OwnerResolver, toPodRule } from '#shared/policy/audit/owners.ts'
+import { groupByOwner, namespaceOf, type OwnerResolver, toPodRule } from '#shared/policy/audit/owners.ts'
 import { excludeAudited, type ReportedFindings } from '#shared/policy/audit/reported.ts'
 import { type AuditFinding, auditEffects, type UnevaluatedRule } from '#shared/policy/audit/types.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
@@ -73,11 +73,6 @@ export function countBy<Key extends string>(
     if (key !== undefined) counts[key] = (counts[key] ?? 0) + 1
   }
   return counts
-}
-
-/** Admission treats a Namespace as being in itself. */
-function namespaceOf({ apiVersion, kind, namespace, name }: Violation['object']): string {
-  return kind === 'Namespace' && parseApiVersion(apiVersion).group === '' ? name : namespace
 }
 
 export function filterByScope(

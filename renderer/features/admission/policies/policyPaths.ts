@@ -2,7 +2,7 @@
 
 import type { Tone } from '#renderer/components/ui/index.ts'
 import { describeResources } from '#shared/admission/model/format.ts'
-import type { PolicyParameters, ViolationCount } from '#shared/ipc/index.ts'
+import type { PolicyParameters } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { podSecurityKind } from '#shared/policy/audit/types.ts'
 import {
@@ -26,6 +26,7 @@ import {
   getPolicyViolations,
   isAuditable,
   type PolicyResults,
+  type ResultScope,
 } from './violations.ts'
 
 export interface PathParameter {
@@ -106,6 +107,7 @@ function getPaths(binding: CatalogBinding, inputs: PathInputs): readonly PolicyP
       values,
       Boolean(violations?.count),
       violations?.isPartial,
+      violations?.hasObjects,
     ])
   })
   const paths = [...groups.values()].flatMap(members => {
@@ -169,11 +171,11 @@ function getViolations(
 ): ReturnType<typeof getPolicyViolations> {
   const names = new Set(namespaces)
   // A result that names no listed binding may belong to any, unless each row is one Gatekeeper constraint.
-  const isOwn = ({ binding: name }: ViolationCount): boolean =>
+  const isOwn = ({ binding: name }: ResultScope): boolean =>
     name === undefined ||
     name === binding.name ||
     (binding.caption !== 'Constraint' && !policy.bindings.some(other => other.name === name))
-  const isHere = ({ objectNamespace }: ViolationCount): boolean =>
+  const isHere = ({ objectNamespace }: ResultScope): boolean =>
     objectNamespace === undefined || names.has(objectNamespace)
   return getPolicyViolations(policy, results, count => isHere(count) && isOwn(count))
 }
@@ -201,6 +203,7 @@ function getResult(
   if (state === 'unknown' || violations?.isPartial) return { tone: 'unknown', text: 'Unknown' }
   if (binding.resourceRules.length > 0 && !binding.resourceRules.some(isAuditable))
     return { text: 'Not audited' }
+  if (violations?.hasObjects === false) return { text: formatViolations(violations) }
   return violations?.isAudited
     ? { tone: 'good', text: 'No violations' }
     : { text: formatMissingResults(policy, results) }

@@ -19,13 +19,23 @@ const catalog = createCatalog([
 ])
 const listings = buildPolicyListings(catalog)
 
+const checkedIn = (...namespaces: string[]) => ({
+  checked: [{ kind: 'ValidatingAdmissionPolicy', policy: 'all', namespaces }],
+})
+
 function createResults(
   audit: object | null,
   counts: readonly object[] = [],
   fields: object = {},
 ): PolicyResults {
   return {
-    audit: audit && { runId: 'a', gaps: [], totals: { omitted: 0 }, ...audit },
+    audit: audit && {
+      runId: 'a',
+      gaps: [],
+      totals: { omitted: 0 },
+      ...checkedIn('shop', ...'abcd'),
+      ...audit,
+    },
     summary: { run: 'a', gaps: [], counts },
     auditedIds: new Set(['validating/all', 'validating/no-delete']),
     isAuditing: false,
@@ -65,6 +75,7 @@ it.each([
 })
 
 it.each([
+  ['an audit of no matching objects', createResults({ checked: [] }), 'Nothing to audit'],
   ['a finished audit', createResults({}), 'None'],
   [
     'an audit with violations',
@@ -125,6 +136,11 @@ it('groups the namespaces that have the same parameter values and result', () =>
     ['e', undefined, 'Denies all pods', 'bad'],
     ['b', '3', '2 blocked', 'warning'],
     ['a,c', '3', 'No violations', 'good'],
+    ['d', '9', 'No violations', 'good'],
+  ])
+  expect(describePaths(createResults(checkedIn('a', 'd'))).slice(1)).toEqual([
+    ['b,c', '3', 'Nothing to audit', undefined],
+    ['a', '3', 'No violations', 'good'],
     ['d', '9', 'No violations', 'good'],
   ])
   for (const results of [createResults(null), createResults({ gaps: [{}] })])

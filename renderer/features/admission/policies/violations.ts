@@ -31,6 +31,14 @@ export interface Violations {
   readonly isPartial: boolean
   /** False if the counts come only from reports and constraint status. */
   readonly isAudited: boolean
+  /** False if the audit found nothing to check. */
+  readonly hasObjects: boolean
+}
+
+/** The binding and the object's namespace of an audit result, where they are known. */
+export interface ResultScope {
+  readonly binding?: string | undefined
+  readonly objectNamespace?: string | undefined
 }
 
 export function hasValidatingAction({ bindings }: CatalogPolicy): boolean {
@@ -60,7 +68,7 @@ export function isAuditable({ operations, resources }: Rule): boolean {
 export function getPolicyViolations(
   policy: CatalogPolicy,
   { summary, audit, auditedIds, isSnapshot }: PolicyResults,
-  select: (count: ViolationCount) => boolean = () => true,
+  select: (scope: ResultScope) => boolean = () => true,
 ): Violations | null {
   if (summary === null) return null
   const counts = summary.counts.filter(
@@ -81,6 +89,7 @@ export function getPolicyViolations(
       byEffect: { denied: 0, warned: 0, audited: 0, reported },
       count: reported,
       isAudited: false,
+      hasObjects: true,
       isPartial,
     }
   }
@@ -91,12 +100,27 @@ export function getPolicyViolations(
     byEffect: { denied, warned, audited, reported: count - denied - warned - audited },
     count,
     isAudited: true,
+    hasObjects: count > 0 || hasCheckedObjects(policy, audit, select),
     isPartial:
       isSnapshot ||
       hasGaps(policy, audit) ||
       describeBlindSpot(policy) !== null ||
       counts.some(item => item.isPartial),
   }
+}
+
+function hasCheckedObjects(
+  { kind, name, aliases }: CatalogPolicy,
+  { checked = [] }: AuditView,
+  select: (scope: ResultScope) => boolean,
+): boolean {
+  // The audit evaluates a generated policy in place of its source.
+  const own = checked.filter(scope =>
+    scope.kind === kind ? scope.policy === name : aliases?.includes(`validating/${scope.policy}`),
+  )
+  return own.some(({ binding, namespaces }) =>
+    namespaces.some(objectNamespace => select({ binding, objectNamespace })),
+  )
 }
 
 /** Why even a complete audit cannot prove that nothing violates the policy. Null if it can. */
@@ -133,8 +157,9 @@ function hasGaps({ webhooks, resourceRules }: CatalogPolicy, audit: AuditView): 
 }
 
 /** For example `14 blocked · 3 warned`. */
-export function formatViolations({ byEffect, count, isPartial }: Violations): string {
-  if (count === 0) return isPartial ? 'Unknown' : 'None'
+export function formatViolations({ byEffect, count, isPartial, hasObjects }: Violations): string {
+  if (count === 0 && isPartial) return 'Unknown'
+  if (count === 0) return hasObjects ? 'None' : 'Nothing to audit'
   return (Object.keys(effectLabels) as ViolationEffect[])
     .filter(effect => byEffect[effect] > 0)
     .map(
