@@ -94,7 +94,12 @@ async function measurePolicies(page: Page): Promise<void> {
   const tablePainted = waitForRows(page, 'Policies', 300)
   await kindLink(page, 'Policies').click()
   report('policies.first-paint', (await tablePainted) - (await getLastInputTime(page)), 'ms', '500')
-  const auditedAt = await waitForElement(page, '[aria-label="Policy graph"] [data-tone="good"]')
+  const auditedAt = await page.evaluate(() =>
+    window.bench.painted(
+      () =>
+        document.querySelector('[role="grid"][aria-label="Policies"]')?.textContent.includes('None') === true,
+    ),
+  )
   report('policies.audited', auditedAt - (await getLastInputTime(page)), 'ms')
   const matrixPainted = waitForElement(page, '[aria-label="Coverage"][aria-rowcount="502"] [role="gridcell"]')
   await openSection(page, 'Coverage')
