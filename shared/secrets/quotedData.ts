@@ -16,7 +16,7 @@ export function maskQuotedSecrets(message: string): string {
   return maskExcerpt(message, message)
 }
 
-/** Masks part of a message. Only the rest of the message may reveal that the data is a Secret's. */
+/** Masks part of a message. The words that identify a Secret can be outside that part. */
 export function maskExcerpt(excerpt: string, message: string): string {
   if (!hintPattern.test(message)) return excerpt
   const masked = excerpt
@@ -24,7 +24,7 @@ export function maskExcerpt(excerpt: string, message: string): string {
     .replace(jsonDataPattern, `$1${hiddenValueText}`)
     .replace(openEndedPattern, `$1${hiddenValueText}`)
   // Server-side apply echoes a value that has the wrong type.
-  return masked.includes('/v1, Kind=Secret)') ? masked.replace(/, got .*/s, '') : masked
+  return message.includes('/v1, Kind=Secret)') ? masked.replace(/, got .*/s, '') : masked
 }
 
 /** The start of a masked message, as far as it is certain to equal the original. */

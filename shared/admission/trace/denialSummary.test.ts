@@ -100,3 +100,9 @@ it.each([
   expect(message).toMatch(/^Bad: .*hidden/)
   expect(message).not.toContain('aHVudGVyMg')
 })
+
+it('drops an echoed value if the text before the denial has the kind Secret', () => {
+  const text =
+    '(shop/db; /v1, Kind=Secret): admission webhook "a.example.com" denied the request: expected string, got 1234'
+  expect(summarize(text).message).toBe('expected string')
+})

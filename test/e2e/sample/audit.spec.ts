@@ -215,3 +215,22 @@ test('filters Coverage and Violations by the top bar, but not the results of a d
     result.getByRole('row', { name: /caused by draft.*replica-count.*shop/ }).first(),
   ).toBeVisible()
 })
+
+test('says that a draft matches no object', async ({ page, open }) => {
+  const unmatched = `apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: unmatched}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [services], resourceNames: [absent]}]
+  validations: [{expression: "false"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: unmatched}
+spec: {policyName: unmatched, validationActions: [Deny]}`
+  await open()
+  await goTo(page, `audit?${new URLSearchParams({ draft: unmatched })}`)
+  await page.getByRole('button', { name: 'Run audit' }).click()
+  await expect(page.getByText('No existing object matches the audited policies.')).toBeVisible()
+})

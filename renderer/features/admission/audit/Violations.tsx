@@ -202,6 +202,13 @@ function NoResults({
         detail="Policies may still be enforced in this cluster."
       />
     )
+  if (isComplete && audit.checked?.length === 0)
+    return (
+      <EmptyState
+        title={isDraft ? summary : 'Nothing to audit'}
+        detail="No existing object matches the audited policies."
+      />
+    )
   return (
     <EmptyState
       tone={isComplete ? 'good' : 'unknown'}
