@@ -25,6 +25,7 @@ import { createCompareHandlers } from '#main/features/compare/index.ts'
 import { createDriftHandlers } from '#main/features/drift/index.ts'
 import { createEventHandlers } from '#main/features/events/index.ts'
 import { createExplorerHandlers } from '#main/features/explorer/handlers.ts'
+import { createFixHandlers } from '#main/features/fixes/index.ts'
 import { createForwards, type Forwards } from '#main/features/forwards/index.ts'
 import { createHelm, type Helm } from '#main/features/helm/index.ts'
 import { createLogs } from '#main/features/logs/handlers.ts'
@@ -134,8 +135,8 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
         readState: (context, signal, read) => readLoaded(services, { context, signal }, read),
         openDraft: writeServices.handlers['writes.openDraft'],
       }),
-      ...createForecastHandlers(forecastDeps),
-      ...createPlanImpactHandlers(forecastDeps, writeServices.writes, upgrade),
+      ...createFixHandlers(),
+      ...createPredictionHandlers(forecastDeps, writeServices.writes, upgrade),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),
       ...settingsHandlers(settings, services.storageWarnings, {
@@ -226,15 +227,16 @@ function createMultiClusterHandlers(
   }
 }
 
-/** Predicts what planned writes would do to the rest of the cluster. */
-function createPlanImpactHandlers(deps: Services & ForecastDependencies, writes: Writes, upgrade: Upgrade) {
-  return createImpactHandlers(deps, writes, [
+/** Predicts what outages and planned writes would do to the rest of the cluster. */
+function createPredictionHandlers(deps: Services & ForecastDependencies, writes: Writes, upgrade: Upgrade) {
+  const impactHandlers = createImpactHandlers(deps, writes, [
     createForecastPredictor(deps),
     upgrade.watchImpact,
     createAdmissionImpact(deps),
     createAccessImpact(deps),
     createNetworkImpact(deps),
   ])
+  return { ...createForecastHandlers(deps), ...impactHandlers }
 }
 
 /** Logs, terminals, port forwards and file transfers. */

@@ -9,6 +9,7 @@ import { diagnostics } from './diagnostics.ts'
 import { drift } from './drift.ts'
 import { events } from './events.ts'
 import { explorer } from './explorer.ts'
+import { fixes } from './fixes.ts'
 import { forecast } from './forecast.ts'
 import { forwards } from './forwards.ts'
 import { helm } from './helm.ts'
@@ -59,6 +60,7 @@ export const contract = {
   ...host,
   ...impact,
   ...forecast,
+  ...fixes,
   ...logs,
   ...objects,
   ...operations,

@@ -24,6 +24,7 @@ export type * from './events.ts'
 export { maxEventGroups } from './events.ts'
 export type * from './explorer.ts'
 export { filterActiveWork, type Work } from './filterActiveWork.ts'
+export type { Advice, AdviceSubject, Fix, FixAction, PrecedingChange } from './fixes.ts'
 export type {
   Break,
   BreakOrigin,

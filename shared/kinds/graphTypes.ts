@@ -51,6 +51,19 @@ export interface Cause {
   readonly responsibleObject: LinkedObject
   /** When the failure started, in milliseconds since the epoch. 0 if unknown. */
   readonly since: number
+  /** Set if the logs of a container can explain the failure. */
+  readonly container?: FailingContainer
+}
+
+export interface FailingContainer {
+  readonly namespace: string
+  readonly pod: string
+  readonly name: string
+  readonly restartCount: number
+  /** Null if the container has not exited. */
+  readonly exitCode: number | null
+  /** Whether the failure is in the logs of the previous instance, as with `kubectl logs --previous`. */
+  readonly isPrevious: boolean
 }
 
 /** How a failure affects the cluster, from most to least severe. */

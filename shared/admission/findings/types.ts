@@ -20,7 +20,7 @@ export interface FindingObject {
 
 /** A JSON Patch (RFC 6902) operation. */
 export interface FixOperation {
-  readonly op: 'add' | 'replace' | 'remove'
+  readonly op: 'add' | 'replace' | 'remove' | 'test'
   /** JSON pointer into the object. */
   readonly path: string
   readonly value?: unknown
