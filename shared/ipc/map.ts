@@ -140,14 +140,24 @@ export interface FailureReport extends LoadStatus {
 /** A request that a controller is failing to make: creating a workload's Pod, or removing a finalizer. */
 export interface StalledRequest {
   readonly type: 'pod' | 'finalizer'
+  /** The cause is known, and the trace only adds detail. */
+  readonly isOptional?: boolean
   readonly ref: ObjectRef
 }
 
 export interface StalledTrace {
   /** The predicted error if all webhooks allow the request, or an empty string. */
   readonly denial: string
+  /** True if every check was evaluated and passes, provided that webhooks allow the request unchanged. */
+  readonly isAllowed?: boolean
   /** The webhooks that are called, and the policies that change the object. */
-  readonly matches: readonly { readonly kind: string; readonly name: string; readonly webhook: string }[]
+  readonly matches: readonly {
+    readonly kind: string
+    readonly name: string
+    readonly webhook: string
+    /** The field names and values that a policy adds to the object. */
+    readonly addedTerms?: readonly string[]
+  }[]
 }
 
 export interface ClusterProblems extends LoadStatus {

@@ -18,6 +18,8 @@ export {
 } from './rules/causes.ts'
 export { explainCreateFailure } from './rules/creationCauses.ts'
 export { Diagnosis, type DiagnosisInputs } from './rules/diagnosis.ts'
+export { findMutations } from './rules/mutations.ts'
+export { builtInFinalizers, isOperatorOf, operatorPattern } from './rules/operators.ts'
 export { explainMissingKey, explainUnscheduled, workloadOf } from './rules/podCauses.ts'
 export { explainBackendPort } from './rules/portCauses.ts'
 export { listProblems } from './rules/problems.ts'

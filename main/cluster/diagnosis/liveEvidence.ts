@@ -53,7 +53,8 @@ export class LiveEvidence implements ExternalEvidence {
 
   /** Returns the trace for `key`, or undefined while it loads or if `maxTraces` is reached. */
   trace(key: string, request: StalledRequest): StalledTrace | undefined {
-    if (this.#requests.size >= maxTraces && !this.#requests.has(key)) return undefined
+    const limit = request.isOptional ? maxTraces / 2 : maxTraces
+    if (this.#requests.size >= limit && !this.#requests.has(key)) return undefined
     if (!this.#requests.has(key)) this.#requests.set(key, request)
     return this.#traces.get(key)?.value
   }

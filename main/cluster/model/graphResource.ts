@@ -35,6 +35,8 @@ import {
 } from '#shared/kube/index.ts'
 import { hasWideAntiAffinity } from '#shared/scheduling/index.ts'
 import { truncate } from '#shared/text/index.ts'
+import { type Churn, detectChurn } from './churn.ts'
+import { listConditionErrors } from './conditionErrors.ts'
 import { extractNetworkSpec } from './networkSpec.ts'
 import { extractFootprint } from './podFootprint.ts'
 import { detectSymptom, type Symptom } from './symptoms.ts'
@@ -89,6 +91,9 @@ export interface GraphResource {
   readonly application: Application | null
   readonly health: Health
   readonly symptom: Symptom | null // A sign of failure, used to find the root cause.
+  readonly churn: Churn | null
+  /** Empty for Pods, and for healthy objects that are not being deleted. */
+  readonly conditionErrors: readonly string[]
   /** A Pod or Job that has ended, and so cannot back a Service. */
   readonly isFinished: boolean
   /** A revision, host name or size to show beside the name. */
@@ -222,6 +227,11 @@ export function toGraphResource(
     ),
     health,
     symptom,
+    churn: detectChurn(kind, object),
+    conditionErrors:
+      kind !== podKind && (symptom !== null || isProblem(health.state))
+        ? listConditionErrors(object)
+        : emptyList,
     isFinished:
       /^(Succeeded|Failed)$/.test(textAt(object, 'status', 'phase')) ||
       (kind.key === 'batch/Job' && /^(healthy|degraded)$/.test(health.state ?? '')),

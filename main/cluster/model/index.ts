@@ -3,6 +3,7 @@
  * `LiveModel` fills it from watches, and `readModel` answers one question with it.
  */
 
+export type { Churn } from './churn.ts'
 export { ClusterModel } from './clusterModel.ts'
 export { commonKinds } from './commonKinds.ts'
 export { ResourceGraph } from './graph.ts'

@@ -1,5 +1,6 @@
 import { SummaryStore } from '#main/cluster/live/index.ts'
 import type { StoreFactory } from '#main/cluster/watch/index.ts'
+import { RewriteTracker } from './churn.ts'
 import { type GraphResource, type Kind, toGraphResource } from './graphResource.ts'
 
 function createStoreFactory(format: 'objects' | 'metadata'): StoreFactory<SummaryStore<GraphResource>> {
@@ -8,10 +9,16 @@ function createStoreFactory(format: 'objects' | 'metadata'): StoreFactory<Summar
     create: (api, { resource }) => {
       const info = api.find(resource)
       let previous: GraphResource | null = null
-      return new SummaryStore(item => {
+      let rewrites: RewriteTracker | undefined
+      const store: SummaryStore<GraphResource> = new SummaryStore(item => {
         previous = info && item.object && toGraphResource(api, info, item.object, previous)
-        return previous
+        if (!previous || !item.object || !store.summaries.has(`${item.namespace}/${item.name}`))
+          return previous
+        rewrites ??= new RewriteTracker()
+        const churn = rewrites.observe(item.object, Date.now())
+        return churn === null || previous.churn !== null ? previous : { ...previous, churn }
       })
+      return store
     },
   }
 }

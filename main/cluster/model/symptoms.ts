@@ -82,7 +82,8 @@ export function detectSymptom(
 
 function detectEventSymptom(event: KubeObject): Symptom | null {
   const reason = textAt(event, 'reason')
-  if (!eventReasonPattern.test(reason)) return null
+  // Pods have most of the events, so only the useful ones are kept.
+  if (textAt(event, 'involvedObject', 'kind') === 'Pod' && !eventReasonPattern.test(reason)) return null
   const lastSeen =
     Math.max(
       timeAt(event, 'series', 'lastObservedTime'),

@@ -69,7 +69,26 @@ function toTraceQuery({ type, ref }: StalledRequest, object: KubeObject): TraceQ
   }
 }
 
-function summarizeTrace({ status, steps }: Trace): StalledTrace {
+/** The names and values of the scalar fields, each with its path. */
+function listScalars(value: unknown, path = '', key = ''): readonly (readonly [string, readonly string[]])[] {
+  if (typeof value === 'object' && value !== null)
+    return Object.entries(value).flatMap(([name, child]) =>
+      Array.isArray(value) ? listScalars(child, path, key) : listScalars(child, `${path}/${name}`, name),
+    )
+  return [[`${path}=${value}`, [key, String(value)]]]
+}
+
+/** Too common in errors to show that an error is about a field. */
+const commonTermPattern = /^(name|image|key|value|type|true|false|\d*)$/
+
+function listAddedTerms(before: unknown, after: unknown): readonly string[] {
+  const existing = new Map(listScalars(before))
+  return listScalars(after)
+    .flatMap(([path, terms]) => (existing.has(path) ? [] : terms))
+    .filter(term => !commonTermPattern.test(term))
+}
+
+function summarizeTrace({ status, steps, verdict, objects }: Trace): StalledTrace {
   const matches = steps.filter(({ phase, outcome, webhook }) =>
     webhook === undefined
       ? phase === 'mutatingPolicy' && outcome === 'mutated'
@@ -77,6 +96,12 @@ function summarizeTrace({ status, steps }: Trace): StalledTrace {
   )
   return {
     denial: status?.message ?? '',
-    matches: matches.map(({ kind, name, webhook = '' }) => ({ kind, name, webhook })),
+    isAllowed: verdict === 'allowed',
+    matches: matches.map(({ kind, name, webhook = '', change }) => ({
+      kind,
+      name,
+      webhook,
+      addedTerms: change ? listAddedTerms(objects[change.before], objects[change.after]) : [],
+    })),
   }
 }

@@ -13,7 +13,7 @@ import {
   toUnlinkedObject,
 } from './causes.ts'
 
-interface FailedRequest {
+export interface FailedRequest {
   /** The object that reports the error. */
   readonly object: LinkedObject
   /** A noun phrase for titles, such as "new Pods" in "Policy X denies new Pods". */

@@ -10,8 +10,10 @@ import {
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import { type GroupKind, kinds } from '#shared/kinds/index.ts'
-import { admissionGroup, explainBlockedRequest, findObject, stripErrorPrefix } from './blockedRequests.ts'
+import { withAddedFields } from './addedFields.ts'
+import { explainBlockedRequest, stripErrorPrefix } from './blockedRequests.ts'
 import { createExplanation, type Explanation, explainMissing, type RuleContext } from './causes.ts'
+import { toAdmissionObjects } from './mutations.ts'
 import { workloadOf } from './podCauses.ts'
 
 /** Admission error patterns that capture the name of a missing object. */
@@ -29,7 +31,7 @@ export function explainCreateFailure(
   const { message, since } = symptom
   const request = { object: toLinkedObject(owner), description: 'new Pods', message, since }
   const blockedExplanation = explainBlockedRequest(request, context)
-  if (blockedExplanation !== null) return blockedExplanation
+  if (blockedExplanation !== null) return withAddedFields(blockedExplanation, owner, symptom, context)
   for (const [pattern, kind] of notFoundPatterns) {
     const name = pattern.exec(message)?.[1]
     if (name !== undefined)
@@ -37,10 +39,11 @@ export function explainCreateFailure(
   }
   const workload = workloadOf(owner, context)
   const title = `${workload.kind.kind} ${workload.name} cannot create Pods`
-  return (
-    explainByTrace(owner, symptom, context) ??
-    createExplanation('create', workload, { title, detail: stripErrorPrefix(message), since })
-  )
+  const fallback = createExplanation('create', workload, { title, detail: stripErrorPrefix(message), since })
+  const isLimitError = findDenials(message).some(({ attribution }) => attribution.kind === 'LimitRanger')
+  return isLimitError
+    ? withAddedFields(fallback, owner, symptom, context)
+    : (explainByTrace(owner, symptom, context) ?? fallback)
 }
 
 /** Simulates admission to find the webhook or policy behind a timeout or validation error. */
@@ -58,9 +61,7 @@ function explainByTrace(
     if (isTimeout) return webhook !== ''
     return trace?.denial.includes(' is invalid: ') ? webhook === '' : kind.startsWith('Mutating')
   })
-  const chain = [
-    ...new Map(candidates.map(candidate => [candidate.kind + candidate.name, candidate])).values(),
-  ].map(({ kind, name }) => findObject({ group: admissionGroup, kind }, '', name, context))
+  const chain = toAdmissionObjects(candidates, context)
   if (chain[0] === undefined) return null
   const names = formatNameList([...new Set(candidates.map(({ name, webhook }) => webhook || name))])
   const title = isTimeout

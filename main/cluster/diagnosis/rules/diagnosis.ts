@@ -22,10 +22,12 @@ import {
   type RuleContext,
   severityOf,
 } from './causes.ts'
+import { explainChurn, explainEndlessRollout } from './churnCauses.ts'
 import { explainCreateFailure } from './creationCauses.ts'
 import { explainStuckDeletion } from './deletionCauses.ts'
 import { explainPod } from './podCauses.ts'
 import { explainBackendPort, explainTargetPort, hasOnlyNamedTargets } from './portCauses.ts'
+import { refineStatus } from './reportedErrors.ts'
 import { getRequiredLinks, mayHaveProblem } from './requiredLinks.ts'
 import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
@@ -111,10 +113,17 @@ export class Diagnosis implements RuleContext {
   }
 
   #diagnose(resource: GraphResource): Explanation | null {
-    const { symptom, kind } = resource
+    const { symptom } = resource
     if (symptom?.type === 'deleting') return explainStuckDeletion(resource, symptom, this)
     // The status of a planned object describes its previous spec.
     const isStatusStale = this.#predict !== undefined && this.model.graph.isPlanned(resource.id)
+    const churn = isStatusStale ? null : explainChurn(resource, this)
+    if (churn?.cause.state === 'degraded') return churn
+    return this.#explainSymptoms(resource, isStatusStale) ?? churn
+  }
+
+  #explainSymptoms(resource: GraphResource, isStatusStale: boolean): Explanation | null {
+    const { symptom, kind } = resource
     if (!isUnhealthy(resource) || isStatusStale) return this.#explainBrokenLink(resource)
     if (kind === podKind) return symptom && explainPod(resource, symptom, this)
     // An unhealthy EndpointSlice is diagnosed through its Pods.
@@ -133,7 +142,8 @@ export class Diagnosis implements RuleContext {
         this,
       ) ??
       this.#explainBrokenLink(resource) ??
-      this.#explainStatus(resource, children)
+      explainEndlessRollout(resource, this) ??
+      refineStatus(resource, this.#explainStatus(resource, children), this)
     )
   }
 
@@ -197,7 +207,7 @@ export class Diagnosis implements RuleContext {
     if (links[0] && hasOnlyNamedTargets(resource)) return explainTargetPort(resource, links[0], this.model)
     const targetIds = links.map(link => this.model.targetInScope(link)?.id ?? '')
     const hasAllTargets = !targetIds.includes('')
-    if (this.model.isInScope(resource) && !isUnhealthy(resource) && hasAllTargets)
+    if (this.model.isInScope(resource) && !isUnhealthy(resource) && resource.churn === null && hasAllTargets)
       this.healthy.set(resource, targetIds)
     return null
   }

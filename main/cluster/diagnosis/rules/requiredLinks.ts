@@ -4,7 +4,10 @@ export const extensionGroupPattern = /^(admissionregistration|apiextensions|apir
 
 /** Whether the object is unhealthy, or has a reference that can break. */
 export function mayHaveProblem(resource: GraphResource): boolean {
-  return resource.kind !== eventKind && (isUnhealthy(resource) || getRequiredLinks(resource).length > 0)
+  return (
+    resource.kind !== eventKind &&
+    (isUnhealthy(resource) || resource.churn !== null || getRequiredLinks(resource).length > 0)
+  )
 }
 
 /** Links whose target must exist. Webhook and APIService backends are left to the admission checks. */

@@ -2,6 +2,7 @@
 
 import { byId, type GraphResource, podKind, toLinkedObject } from '#main/cluster/model/index.ts'
 import type { Cause, Failure, FailureEffect, LinkedObject } from '#shared/kinds/index.ts'
+import { explainIsolatedBackend } from './backendCauses.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
   createExplanation,
@@ -106,7 +107,8 @@ export class RootCauses {
     return path
   }
 
-  #explain({ code, dependency, responsibleObject, detail, since }: Failure): Explanation | null {
+  #explain(failure: Failure): Explanation | null {
+    const { code, dependency, responsibleObject, detail, since } = failure
     const { model } = this.#context
     if (code === 'releaseFailed')
       return explainBlockedRequest(
@@ -118,7 +120,7 @@ export class RootCauses {
         },
         this.#context,
       )
-    if (dependency === undefined) return null
+    if (dependency === undefined) return explainIsolatedBackend(failure, this.#context)
     const link = toLink(model, dependency)
     if (dependency.ref === null) return explainMissing(null, link)
     const [service] = model.find(link).resources
@@ -177,6 +179,6 @@ function createOutage({ failure, root, chain }: CausePath, others: readonly Caus
     chain: [...objects.values()],
     failures,
     // Omit the fix for these causes, because it applies only to unready Pods.
-    suggestedFix: /^(selector|scaledToZero|endpoints)$/.test(root.code) ? '' : suggestedFix,
+    suggestedFix: /^(selector|scaledToZero|endpoints|networkPolicy)$/.test(root.code) ? '' : suggestedFix,
   }
 }

@@ -1,4 +1,4 @@
-/** Finds Ingresses and Gateway API routes whose backend is blocked by network policies. */
+/** Finds the network policies that block the backend of a route or of the API server. */
 
 import {
   byId,
@@ -83,6 +83,35 @@ export class RouteCauses {
     return result === null || this.#hasPossibleCniPolicies(namespaceNames) ? null : result
   }
 
+  /** The policy that closes a port of the Service to the API server. Null if that is uncertain. */
+  findApiServerBlocker(
+    service: GraphResource,
+    port: unknown,
+  ): { readonly policy: GraphResource; readonly ports: string } | null {
+    const model = this.#model
+    const servedKinds = policyKinds.filter(({ group, kind }) => model.findKind(group, kind)).map(internKind)
+    const policies = this.#list(servedKinds, [service.namespace])
+    if (!policies?.length) return null
+    const lookups = [linkByName(model, namespaceKind, '', service.namespace), ...service.links].map(link =>
+      model.find(link),
+    )
+    if (lookups.some(({ availability }) => availability !== 'known')) return null
+    const [namespaces = [], ...backends] = lookups.map(({ resources }) => resources)
+    const network = buildNetworkModel([service, ...policies, ...namespaces], distinctPods(backends.flat()))
+    // The API server can connect through tunnel Pods in kube-system, such as konnectivity.
+    const mayAllowTunnel =
+      service.namespace === 'kube-system' ||
+      policies.some(({ networkSpec }) =>
+        /"namespace(s|Selector)"/.test(JSON.stringify(listAt(networkSpec, 'ingress'))),
+      )
+    const sources = mayAllowTunnel ? [] : [{ ref: null, endpoints: network.getExternalEndpoints() }]
+    const blocker = findBlockingPolicy(network, toKubeObject(service), port, sources)
+    const policy = blocker && policies.find(item => idOf(item) === refId(blocker.policy))
+    return blocker && policy && !this.#hasPossibleCniPolicies([service.namespace])
+      ? { policy, ports: blocker.ports }
+      : null
+  }
+
   /** A Cilium or Calico policy can allow traffic that no NetworkPolicy allows. */
   #hasPossibleCniPolicies(namespaces: readonly string[]): boolean {
     const { resources, failedGroups } = this.#model.sources.servedApis
@@ -157,20 +186,25 @@ function toKubeObject({ info, namespace, name, labels, networkSpec: spec }: Grap
   return { apiVersion: apiVersionOf(info), kind: info.kind, metadata: { namespace, name, labels }, spec }
 }
 
+const idOf = (resource: GraphResource): string => refId(refOf(toKubeObject(resource)))
+
+function buildNetworkModel(objects: readonly GraphResource[], pods: readonly GraphResource[]): NetworkModel {
+  // NAT can replace a Pod's IP with its node's IP, and a dual-stack Pod can have any IPv6 address.
+  const workloads = pods.map(resource => {
+    const workload = toWorkloadInfo(toKubeObject(resource))
+    const addresses = at(resource.networkSpec, 'isPrivate') ? privateIpv4OrIpv6 : anyAddress
+    return { ...workload, pod: { ...workload.pod, addresses } }
+  })
+  return new NetworkModel({ objects: objects.map(toKubeObject), workloads })
+}
+
 function findBlockedBackend(
   route: GraphResource,
   objects: readonly GraphResource[],
   pods: readonly GraphResource[],
   proxies: readonly GraphResource[],
 ): Explanation | null {
-  const idOf = (resource: GraphResource): string => refId(refOf(toKubeObject(resource)))
-  // NAT can replace a Pod's IP with its node's IP, and a dual-stack Pod can have any IPv6 address.
-  const workloads = [...proxies, ...pods].map(resource => {
-    const workload = toWorkloadInfo(toKubeObject(resource))
-    const addresses = at(resource.networkSpec, 'isPrivate') ? privateIpv4OrIpv6 : anyAddress
-    return { ...workload, pod: { ...workload.pod, addresses } }
-  })
-  const model = new NetworkModel({ objects: objects.map(toKubeObject), workloads })
+  const model = buildNetworkModel(objects, [...proxies, ...pods])
   const proxyIds = new Set(proxies.map(idOf))
   const sources = model.workloads.filter(({ ref }) => proxyIds.has(refId(ref)))
   for (const backend of listAt(route.networkSpec, 'backends')) {

@@ -1,19 +1,20 @@
 /** Finds deletions that would never finish. */
 
-import { createExplanation } from '#main/cluster/diagnosis/index.ts'
-import { type GraphResource, nodeNameOf, pvcKind, toGraphResource } from '#main/cluster/model/index.ts'
+import {
+  builtInFinalizers,
+  createExplanation,
+  isOperatorOf,
+  operatorPattern,
+} from '#main/cluster/diagnosis/index.ts'
+import { nodeNameOf, pvcKind, toGraphResource } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { extractKeywords, finalizersOf, type GroupKind, isBuiltInGroup } from '#shared/kinds/index.ts'
+import { finalizersOf, isBuiltInGroup } from '#shared/kinds/index.ts'
 import { itemsOf, pluralOf, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { ClusterSide } from './clusterSide.ts'
 import type { Outcome } from './outcomes.ts'
 import type { Settlement } from './settle.ts'
 import { isActivePod, isServingPod, labelOf, listWorkloads, readWorkload } from './workloads.ts'
-
-const operatorPattern = /operator|controller|manager|karpenter/
-const helperPattern = /webhook|injector|dashboard|exporter/
-const builtInFinalizers = ['foregroundDeletion', 'orphan']
 
 /** Claims and volumes stay Terminating while they are in use. */
 export function findStorageInUse({ before, after }: Settlement): readonly Outcome[] {
@@ -37,15 +38,6 @@ export function findStorageInUse({ before, after }: Settlement): readonly Outcom
     })
     return { type: 'other', resource, status: 'Deletion hangs', explain: () => explanation }
   })
-}
-
-/** Kubernetes does not record which workload removes a finalizer, so operators are recognized by name. */
-function isOperatorOf({ name }: GraphResource, { group, kind }: GroupKind): boolean {
-  return (
-    operatorPattern.test(name) &&
-    !helperPattern.test(name) &&
-    [kind.toLowerCase(), ...extractKeywords(group)].some(word => `-${name}-`.includes(`-${word}-`))
-  )
 }
 
 function isRunning(cluster: ClusterSide, id: string): boolean {

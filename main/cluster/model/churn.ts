@@ -1,0 +1,115 @@
+/** Signs that an object never settles. */
+
+import { LRUCache } from 'lru-cache'
+import type { GroupKind } from '#shared/kinds/index.ts'
+import { at, fieldsOf, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
+
+interface ManagedObject extends GroupKind {
+  readonly namespace: string
+  readonly name: string
+}
+
+/** `lastSeen` is in epoch milliseconds, and 0 if unknown. */
+export type Churn = { readonly count: number; readonly lastSeen: number } & (
+  | { readonly type: 'collisions' }
+  | { readonly type: 'syncs'; readonly objects: readonly ManagedObject[] }
+  | { readonly type: 'rewrites'; readonly field: string; readonly managers: readonly string[] }
+)
+
+const minCollisions = 3
+const minSelfHeals = 5
+const minTakeovers = 6
+const takeoverWindowMs = 600_000
+const maxTrackedObjects = 200
+
+/** Reads the retry counters that controllers keep in a status. */
+export function detectChurn({ group, kind }: GroupKind, { status }: KubeObject): Churn | null {
+  const collisionCount = numberAt(status, 'collisionCount') ?? 0
+  if (collisionCount >= minCollisions) return { type: 'collisions', count: collisionCount, lastSeen: 0 }
+  if (group !== 'argoproj.io' || kind !== 'Application') return null
+  const operation = at(status, 'operationState')
+  const count = numberAt(operation, 'operation', 'sync', 'autoHealAttemptsCount') ?? 0
+  if (count < minSelfHeals || textAt(status, 'sync', 'status') !== 'OutOfSync') return null
+  if (!/^(Succeeded|Running)$/.test(textAt(operation, 'phase'))) return null
+  const objects = listAt(status, 'resources')
+    .filter(item => textAt(item, 'status') === 'OutOfSync' && at(item, 'requiresPruning') !== true)
+    .map(item => ({
+      group: textAt(item, 'group'),
+      kind: textAt(item, 'kind'),
+      namespace: textAt(item, 'namespace'),
+      name: textAt(item, 'name'),
+    }))
+  const lastSeen = timeAt(operation, 'finishedAt') || timeAt(operation, 'startedAt')
+  return objects.length === 0 ? null : { type: 'syncs', count, lastSeen, objects }
+}
+
+interface Takeover {
+  readonly field: string
+  readonly managers: readonly string[]
+  readonly time: number
+}
+
+interface WriteHistory {
+  readonly generation: number
+  readonly managersByField: ReadonlyMap<string, readonly string[]>
+  readonly takeovers: readonly Takeover[]
+}
+
+/**
+ * Finds a field that managers keep taking from each other. The API server moves a field to the manager that
+ * changes its value, so a single writer, such as an autoscaler, never counts.
+ */
+export class RewriteTracker {
+  readonly #histories = new LRUCache<string, WriteHistory>({ max: maxTrackedObjects })
+
+  /** Call for each update of a watched object. */
+  observe(object: KubeObject, now: number): Churn | null {
+    const { uid } = object.metadata
+    const generation = numberAt(object.metadata, 'generation') ?? 0
+    if (!uid || generation < 2) return null
+    let history = this.#histories.get(uid) ?? { generation, managersByField: new Map(), takeovers: [] }
+    if (history.generation !== generation) history = { generation, ...recordWrite(history, object, now) }
+    this.#histories.set(uid, history)
+    for (const [field, takeovers] of Map.groupBy<string, Takeover>(history.takeovers, item => item.field)) {
+      if (takeovers.length < minTakeovers) continue
+      const managers = [...new Set(takeovers.flatMap(item => item.managers))].sort()
+      return {
+        type: 'rewrites',
+        field,
+        managers,
+        count: takeovers.length,
+        lastSeen: takeovers.at(-1)?.time ?? now,
+      }
+    }
+    return null
+  }
+}
+
+const maxTakeovers = 1000
+const maxFieldDepth = 32
+
+function recordWrite(
+  history: WriteHistory,
+  object: KubeObject,
+  now: number,
+): Omit<WriteHistory, 'generation'> {
+  const managersByField = new Map<string, readonly string[]>()
+  for (const entry of listAt(object.metadata, 'managedFields'))
+    for (const field of listLeaves(at(entry, 'fieldsV1', 'f:spec'), 'spec', 0))
+      managersByField.set(field, [...(managersByField.get(field) ?? []), textAt(entry, 'manager')])
+  const takeovers = history.takeovers.filter(({ time }) => now - time < takeoverWindowMs)
+  for (const [field, managers] of managersByField)
+    if (history.managersByField.get(field)?.every(manager => !managers.includes(manager)))
+      takeovers.push({ field, managers, time: now })
+  return { managersByField, takeovers: takeovers.slice(-maxTakeovers) }
+}
+
+function listLeaves(fields: unknown, path: string, depth: number): readonly string[] {
+  if (fields === undefined || depth > maxFieldDepth) return []
+  const children = Object.entries(fieldsOf(fields)).filter(([key]) => key !== '.')
+  if (children.length === 0) return [path]
+  return children.flatMap(([key, child]) => {
+    const segment = key.startsWith('f:') ? `.${key.slice(2)}` : `[${key.slice(2).replace(/[{}"]/g, '')}]`
+    return listLeaves(child, path + segment, depth + 1)
+  })
+}

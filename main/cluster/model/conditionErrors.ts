@@ -1,0 +1,18 @@
+import { type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { truncate } from '#shared/text/index.ts'
+
+const negativeTypePattern = /Fail|Error|Stalled|Degraded/
+const maxConditions = 5
+const maxMessageLength = 1000
+
+/** The messages of the conditions that may report a failure, with that of Ready first. */
+export function listConditionErrors(object: KubeObject): readonly string[] {
+  const isReady = (condition: unknown): number => Number(textAt(condition, 'type') === 'Ready')
+  return listAt(object, 'status', 'conditions')
+    .filter(
+      item => textAt(item, 'status') !== (negativeTypePattern.test(textAt(item, 'type')) ? 'False' : 'True'),
+    )
+    .sort((a, b) => isReady(b) - isReady(a))
+    .flatMap(item => truncate(textAt(item, 'message').trim(), maxMessageLength) || [])
+    .slice(0, maxConditions)
+}
