@@ -64,13 +64,23 @@ export function findShortage(
     if (addresses.some(other => other === address || other === anyAddress || address === anyAddress))
       return "node(s) didn't have free ports for the requested pod ports"
   }
-  const allocatable = getOrCreate(allocatables, node, () =>
-    toMilliValues(resourceListAt(objectOf(node.status), 'allocatable')),
-  )
   for (const [name, requested] of requests) {
     const total = (used.requests.get(name) ?? 0) + requested
-    if (requested > 0 && total > (allocatable.get(name) ?? 0))
+    if (requested > 0 && total > allocatableOf(node, name))
       return name === 'pods' ? 'Too many pods' : `Insufficient ${name}`
   }
   return null
+}
+
+/** In thousandths. */
+export function requestOf(pod: KubeObject, name: string): number {
+  return demandOf(pod).requests.get(name) ?? 0
+}
+
+/** In thousandths. */
+export function allocatableOf(node: KubeObject, name: string): number {
+  const allocatable = getOrCreate(allocatables, node, () =>
+    toMilliValues(resourceListAt(objectOf(node.status), 'allocatable')),
+  )
+  return allocatable.get(name) ?? 0
 }

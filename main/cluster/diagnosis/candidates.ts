@@ -18,7 +18,7 @@ export class Candidates {
     return this.#resources
   }
 
-  /** Skips an object until it changes, or one of these targets is deleted or relabeled. */
+  /** Skips an object until it changes, or one of these targets is deleted or gets other labels or ports. */
   markHealthy(resource: GraphResource, targetIds: readonly string[]): void {
     this.#resources.delete(resource)
     this.#targetIds.set(resource, targetIds)
@@ -31,7 +31,11 @@ export class Candidates {
       this.#forgetTargets(before)
     }
     if (after !== undefined && mayHaveProblem(after)) this.#resources.add(after)
-    if (after !== undefined && !after.isFinished && isEqual(before?.podLabels, after.podLabels)) return
+    const isSameTarget =
+      after !== undefined &&
+      isEqual(before?.networkSpec, after.networkSpec) &&
+      isEqual(before?.podLabels, after.podLabels)
+    if (isSameTarget && !after.isFinished) return
     for (const dependent of this.#healthyByTarget.get(id)) {
       this.#forgetTargets(dependent)
       this.#resources.add(dependent)

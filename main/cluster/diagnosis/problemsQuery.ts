@@ -3,15 +3,18 @@ import { listObjects } from '#main/cluster/api/index.ts'
 import {
   combineLoadStatus,
   commonKinds,
+  type GraphResource,
   internKind,
   type Kind,
   type Scope,
 } from '#main/cluster/model/index.ts'
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
 import { once } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import { listProblems } from './rules/problems.ts'
 import type { DiagnosisQuery } from './watchDiagnosis.ts'
 
@@ -55,7 +58,10 @@ export function createProblemsQuery(
       const isPaused = diagnosis.model.scope === null
       const { reports } = diagnosis.evidence
       return {
-        ...combineLoadStatus([...reports, { unreadable: isPaused ? pausedNotice : [] }]),
+        ...combineLoadStatus([
+          ...reports,
+          { unreadable: isPaused ? pausedNotice : noteAbsentStatuses(diagnosis.candidates) },
+        ]),
         ...(await backgroundSlicer.run(
           listProblems(diagnosis, isPaused ? [] : diagnosis.candidates, listAll),
         )),
@@ -64,6 +70,14 @@ export function createProblemsQuery(
       }
     },
   }
+}
+
+function noteAbsentStatuses(candidates: ReadonlySet<GraphResource>): LoadStatus['unreadable'] {
+  const resources = [...candidates].filter(({ symptom }) => symptom?.type === 'noStatus')
+  if (resources.length === 0) return []
+  const kindNames = formatNameList([...new Set(resources.map(({ kind }) => kind.kind))].sort())
+  const message = `Health was not checked for ${pluralize(resources.length, 'object')} with no status (${kindNames}).`
+  return [{ kind: 'Status', error: { kind: 'invalid', reason: 'NoStatus', message } }]
 }
 
 /** Returns 0 if the request fails. The Pod watch reports the same error. */

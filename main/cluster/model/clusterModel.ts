@@ -24,6 +24,7 @@ import {
   podKind,
 } from './graphResource.ts'
 import { OverlayGraph } from './overlayGraph.ts'
+import type { Symptom } from './symptoms.ts'
 import type { Availability, ModelInputs, Requirements, Scope, WatchFilter } from './types.ts'
 
 export interface LookupResult {
@@ -196,12 +197,17 @@ export class ClusterModel implements KindLookup {
   }
 
   /** The latest Warning event with one of these reasons. */
-  findWarning(resource: GraphResource, ...reasons: readonly string[]): GraphResource['symptom'] {
+  findWarning(resource: GraphResource, ...reasons: readonly string[]): Symptom | null {
+    return this.listWarnings(resource, ...reasons)[0] ?? null
+  }
+
+  /** The Warning events with one of these reasons, newest first. */
+  listWarnings(resource: GraphResource, ...reasons: readonly string[]): readonly Symptom[] {
     this.require(eventKind, resource.namespace)
     const warnings = this.graph
       .warningsOf(resource)
       .flatMap(({ symptom }) => (symptom && reasons.includes(symptom.detail) ? [symptom] : []))
-    return warnings.sort((a, b) => b.since - a.since)[0] ?? null
+    return warnings.sort((a, b) => b.since - a.since)
   }
 
   #requireWorkloads(podAvailability: Availability, namespace: string): Availability {

@@ -37,6 +37,8 @@ import { hasWideAntiAffinity } from '#shared/scheduling/index.ts'
 import { truncate } from '#shared/text/index.ts'
 import { type Churn, detectChurn } from './churn.ts'
 import { listConditionErrors } from './conditionErrors.ts'
+import { type ContainerFault, detectContainerFaults } from './containerFaults.ts'
+import { extractExcerpt } from './excerpt.ts'
 import { extractNetworkSpec } from './networkSpec.ts'
 import { extractFootprint } from './podFootprint.ts'
 import { detectSymptom, type Symptom } from './symptoms.ts'
@@ -94,6 +96,8 @@ export interface GraphResource {
   readonly churn: Churn | null
   /** Empty for Pods, and for healthy objects that are not being deleted. */
   readonly conditionErrors: readonly string[]
+  /** Can be set for a healthy Pod, whose containers may be between restarts. */
+  readonly containerFaults: readonly ContainerFault[]
   /** A Pod or Job that has ended, and so cannot back a Service. */
   readonly isFinished: boolean
   /** A revision, host name or size to show beside the name. */
@@ -104,6 +108,8 @@ export interface GraphResource {
   readonly pod: PodState | null
   readonly hasWideAntiAffinity: boolean
   readonly networkSpec: unknown
+  /** Part of the object, for the kinds that the diagnosis compares. */
+  readonly excerpt: KubeObject | null
   /** Kept only for the few kinds whose fields are read later. */
   readonly object: KubeObject | null
 }
@@ -232,6 +238,7 @@ export function toGraphResource(
       kind !== podKind && (symptom !== null || isProblem(health.state))
         ? listConditionErrors(object)
         : emptyList,
+    containerFaults: kind === podKind ? detectContainerFaults(object, symptom?.since ?? 0) : emptyList,
     isFinished:
       /^(Succeeded|Failed)$/.test(textAt(object, 'status', 'phase')) ||
       (kind.key === 'batch/Job' && /^(healthy|degraded)$/.test(health.state ?? '')),
@@ -245,6 +252,7 @@ export function toGraphResource(
     pod: kind === podKind ? reuseIfEqual(getPodState(object), previous?.pod) : null,
     hasWideAntiAffinity: podLabels !== null && kind !== podKind && hasWideAntiAffinity(podSpecOf(object)),
     networkSpec: reuseIfEqual(extractNetworkSpec(kind, object), previous?.networkSpec),
+    excerpt: extractExcerpt(kind.key, object),
     object: fullObjectKindPattern.test(kind.key) ? object : null,
   }
 }

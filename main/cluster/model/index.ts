@@ -6,6 +6,7 @@
 export type { Churn } from './churn.ts'
 export { ClusterModel } from './clusterModel.ts'
 export { commonKinds } from './commonKinds.ts'
+export type { ContainerFault } from './containerFaults.ts'
 export { ResourceGraph } from './graph.ts'
 export {
   byId,
@@ -21,6 +22,7 @@ export {
   type Link,
   linkByName,
   namespaceKind,
+  nodeKind,
   nodeNameOf,
   podKind,
   pvcKind,

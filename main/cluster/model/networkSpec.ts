@@ -10,9 +10,8 @@ export function isRoute({ group, kind }: GroupKind): boolean {
 
 /** Extracts the fields needed to check routes against network policies. Null for unrelated kinds. */
 export function extractNetworkSpec(kind: GroupKind, object: KubeObject): unknown {
-  const { hostNetwork, type, selector, ports, publishNotReadyAddresses, ingressClassName } = fieldsOf(
-    object.spec,
-  )
+  const { hostNetwork, type, selector, ports, publishNotReadyAddresses, externalIPs, ingressClassName } =
+    fieldsOf(object.spec)
   if (kind.kind === 'Pod') {
     const containers = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
     // Keep only whether the Pod IP is private, so that all replicas produce the same result.
@@ -20,11 +19,19 @@ export function extractNetworkSpec(kind: GroupKind, object: KubeObject): unknown
     return {
       hostNetwork,
       isPrivate,
+      probedPorts: containers.flatMap(listProbedPorts),
       containers: [{ ports: containers.flatMap(item => listAt(item, 'ports')) }],
     }
   }
-  if (kind.kind === 'Service') return { type, selector, ports, publishNotReadyAddresses }
+  if (kind.kind === 'Service') return { type, selector, ports, publishNotReadyAddresses, externalIPs }
   if (!isRoute(kind)) return kind.kind === 'IngressClass' || isNetworkPolicy(object) ? object.spec : null
   const className = ingressClassName ?? textAt(object.metadata.annotations, 'kubernetes.io/ingress.class')
   return { className, backends: getRouteBackends(object).filter(item => at(item, 'weight') !== 0) }
+}
+
+function listProbedPorts(container: unknown): readonly unknown[] {
+  const { readinessProbe, livenessProbe, startupProbe } = fieldsOf(container)
+  return [readinessProbe, livenessProbe, startupProbe]
+    .filter(Boolean)
+    .map(probe => at(probe, 'httpGet', 'port') ?? at(probe, 'tcpSocket', 'port') ?? at(probe, 'grpc', 'port'))
 }

@@ -1,31 +1,40 @@
 /** Evidence of a failure that is visible in one object. `Diagnosis` combines it with related objects. */
 
-import { finalizersOf, type GroupKind, type Health } from '#shared/kinds/index.ts'
-import { at, findCondition, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
+import { finalizersOf, type GroupKind, type Health, isBuiltInGroup } from '#shared/kinds/index.ts'
+import {
+  at,
+  fieldsOf,
+  findCondition,
+  type KubeObject,
+  listAt,
+  numberAt,
+  textAt,
+  timeAt,
+} from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
 export interface Symptom {
   readonly type:
     | 'deleting'
     | 'unscheduled'
-    | 'image'
-    | 'configuration'
-    | 'outOfMemory'
-    | 'crash'
-    | 'cannotStart'
+    | 'noScheduler'
+    | 'noStatus'
     | 'rejected'
     | 'starting'
     | 'notReady'
     | 'createFailed'
     | 'event'
-  /** The container, image, finalizers or reason that the type refers to. */
+  /** The finalizers or reason that the type refers to. */
   readonly detail: string
   /** The message from Kubernetes. */
   readonly message: string
   readonly since: number // Epoch milliseconds.
   /** For an event, `since` is its latest occurrence, and this is its first. */
   readonly firstSeen?: number
-  readonly exitCode?: number
+  /** For an event, how often it occurred. 0 if unknown. */
+  readonly count?: number
+  /** For an event, the container that its `fieldPath` names. */
+  readonly container?: string
   /** For a namespace, the message that lists its remaining resources. */
   readonly remainingMessage?: string
   /** The Pod has ended and will not run again. */
@@ -33,11 +42,9 @@ export interface Symptom {
 }
 
 const maxMessageLength = 1000
-const imageReasonPattern =
-  /^(ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull|ImageInspectError|RegistryUnavailable)$/
-/** Reasons of Warning events that explain failures not visible in the status. */
+/** Reasons of a Pod's Warning events that explain failures not visible in the status. */
 const eventReasonPattern =
-  /^(FailedCreate|FailedMount|FailedAttachVolume|FailedCreatePodSandBox|Unhealthy|ProvisioningFailed|SyncLoadBalancerFailed)$/
+  /^(FailedMount|FailedAttachVolume|FailedCreatePodSandBox|Unhealthy|Failed|BackOff|FailedPostStartHook|FailedMapVolume|NetworkNotReady)$/
 
 function createSymptom(type: Symptom['type'], detail: string, message: string, since: number): Symptom {
   return { type, detail: truncate(detail, 300), message: truncate(message.trim(), maxMessageLength), since }
@@ -70,6 +77,10 @@ export function detectSymptom(
     textAt(object, 'status', 'phase') === 'Running' &&
     textAt(findCondition(object, 'Ready'), 'status') === 'False'
   if ((health.state === 'healthy' && !isNodeLost) || health.state === 'suspended') return null
+  // The API server gives these objects a status, and every Pod a phase. Backups and manifests omit them.
+  const lacksStatus = isPod ? Object.keys(fieldsOf(object.status)).length === 0 : !object.status
+  if (lacksStatus && health.state !== null && isBuiltInGroup(group))
+    return createSymptom('noStatus', '', '', 0)
   if (isPod) {
     const result = detectPodSymptom(object)
     return textAt(object, 'status', 'phase') === 'Failed' ? { ...result, isFinished: true } : result
@@ -91,7 +102,14 @@ function detectEventSymptom(event: KubeObject): Symptom | null {
       timeAt(event, 'eventTime'),
     ) || timeAt(event, 'metadata', 'creationTimestamp')
   const firstSeen = timeAt(event, 'firstTimestamp') || timeAt(event, 'eventTime') || lastSeen
-  return { ...createSymptom('event', reason, textAt(event, 'message'), lastSeen), firstSeen }
+  const count = numberAt(event, 'series', 'count') ?? numberAt(event, 'count') ?? 0
+  const container = /\{(.+)\}$/.exec(textAt(event, 'involvedObject', 'fieldPath'))?.[1] ?? ''
+  return {
+    ...createSymptom('event', reason, textAt(event, 'message'), lastSeen),
+    firstSeen,
+    count,
+    container,
+  }
 }
 
 function detectPodSymptom(pod: KubeObject): Symptom {
@@ -104,38 +122,12 @@ function detectPodSymptom(pod: KubeObject): Symptom {
   const reason = textAt(pod, 'status', 'reason')
   if (phase === 'Failed' && reason !== '')
     return createSymptom('rejected', reason, textAt(pod, 'status', 'message'), since)
-  const statuses = ['initContainerStatuses', 'containerStatuses'].flatMap(key => listAt(pod, 'status', key))
-  for (const status of statuses) {
-    const result = detectContainerSymptom(pod, status, since)
-    if (result !== null) return result
-  }
   if (phase === 'Failed') return createSymptom('rejected', phase, textAt(pod, 'status', 'message'), since)
-  const unready = statuses.find(status => at(status, 'ready') !== true)
+  const isUntouched = ['conditions', 'initContainerStatuses', 'containerStatuses'].every(
+    key => listAt(pod, 'status', key).length === 0,
+  )
+  if (phase === 'Pending' && isUntouched && !at(pod, 'spec', 'nodeName'))
+    return createSymptom('noScheduler', '', '', since)
   const message = textAt(findCondition(pod, 'Ready'), 'message')
-  return createSymptom(phase === 'Running' ? 'notReady' : 'starting', textAt(unready, 'name'), message, since)
-}
-
-function detectContainerSymptom(pod: KubeObject, status: unknown, since: number): Symptom | null {
-  if (at(status, 'ready') === true) return null
-  const name = textAt(status, 'name')
-  const reason = textAt(status, 'state', 'waiting', 'reason')
-  const message = textAt(status, 'state', 'waiting', 'message')
-  if (imageReasonPattern.test(reason)) {
-    const containers = [...listAt(pod, 'spec', 'containers'), ...listAt(pod, 'spec', 'initContainers')]
-    const container = containers.find(item => textAt(item, 'name') === name)
-    return createSymptom('image', textAt(container, 'image') || textAt(status, 'image'), message, since)
-  }
-  if (reason === 'CreateContainerConfigError') return createSymptom('configuration', name, message, since)
-  if (reason.endsWith('Error')) return createSymptom('cannotStart', name, message, since)
-  const terminated = at(status, 'state', 'terminated') ?? at(status, 'lastState', 'terminated')
-  const exitCode = numberAt(terminated, 'exitCode') ?? 0
-  // An exit from before the container was last ready does not explain why it is not ready now.
-  const isStaleExit =
-    at(status, 'state', 'running') !== undefined && timeAt(terminated, 'finishedAt') < since - 60_000
-  if (reason !== 'CrashLoopBackOff' && (exitCode === 0 || isStaleExit)) return null
-  const exitReason = textAt(terminated, 'reason')
-  const type =
-    exitReason === 'OOMKilled' ? 'outOfMemory' : exitReason === 'StartError' ? 'cannotStart' : 'crash'
-  const result = createSymptom(type, name, textAt(terminated, 'message'), since)
-  return terminated === undefined ? result : { ...result, exitCode }
+  return createSymptom(phase === 'Running' ? 'notReady' : 'starting', '', message, since)
 }

@@ -20,6 +20,10 @@ export interface Explanation {
   readonly errorKeys?: readonly string[]
   /** The ID of the object whose request was rejected, such as a ReplicaSet that cannot create Pods. */
   readonly blockedId?: string
+  /** The objects suggest this failure, but do not prove it. */
+  readonly isLikely?: boolean
+  /** Further, independent causes on the same object. */
+  readonly others?: readonly Explanation[]
 }
 
 /** What admission, Helm and the control plane know beyond the state of objects. */
@@ -77,6 +81,16 @@ export function createExplanation(
   return { cause: { id, code, state, title, detail, responsibleObject: object, since } }
 }
 
+/** Returns the first explanation, with the remaining distinct ones as its `others`. */
+export function combine(explanations: readonly (Explanation | null)[]): Explanation | null {
+  const all = explanations.flatMap(item => (item === null ? [] : [item, ...(item.others ?? [])]))
+  if (all.length < 2) return all[0] ?? null
+  const [first, ...others] = [...Map.groupBy(all, ({ cause }) => cause.id).values()].flatMap(
+    ([item]) => item ?? [],
+  )
+  return first === undefined ? null : { ...first, others }
+}
+
 /** Describes a link's target without a `ref`, so the UI does not offer to open it. */
 export function toUnlinkedObject({ kind, namespace, name }: Link): LinkedObject {
   return { kind: kind.kind, group: kind.group, namespace, name, ref: null }
@@ -97,9 +111,11 @@ export function explainMissing(referrer: GraphResource | null, link: Link, since
       detail: `No Pod or workload in namespace ${referrer.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels, or restore the workload.`,
     })
   const scope = link.namespace === '' ? '' : ` in namespace ${link.namespace}`
+  const reason =
+    referrer === null ? '' : `${referrer.kind.kind} ${referrer.name} needs this ${link.kind.kind}. `
   return createExplanation('missing', toUnlinkedObject(link), {
     title: `${link.kind.kind} ${link.name} not found`,
-    detail: `Create ${link.kind.kind} ${link.name}${scope}, or correct the reference to it.`,
+    detail: `${reason}Create ${link.kind.kind} ${link.name}${scope}, or correct the reference to it.`,
     since,
   })
 }

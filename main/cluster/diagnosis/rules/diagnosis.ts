@@ -10,29 +10,29 @@ import {
   pvcKind,
   toLinkedObject,
 } from '#main/cluster/model/index.ts'
-import { type Cause, healthLabel, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
-import { textAt } from '#shared/kube/index.ts'
+import { type Cause, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
-  createExplanation,
+  combine,
   type Explanation,
   type ExternalEvidence,
   explainMissing,
-  minuteMs,
   type RuleContext,
   severityOf,
 } from './causes.ts'
 import { explainChurn, explainEndlessRollout } from './churnCauses.ts'
 import { explainCreateFailure } from './creationCauses.ts'
+import { explainStoppedCronJob } from './cronJobCauses.ts'
 import { explainStuckDeletion } from './deletionCauses.ts'
 import { explainPod } from './podCauses.ts'
-import { explainBackendPort, explainTargetPort, hasOnlyNamedTargets } from './portCauses.ts'
+import { explainBackendPort, explainTargetPort, findListeningPod } from './portCauses.ts'
 import { refineStatus } from './reportedErrors.ts'
-import { getRequiredLinks, mayHaveProblem } from './requiredLinks.ts'
+import { getRequiredLinks, isScheduledCronJob, mayHaveProblem, showsFailure } from './requiredLinks.ts'
 import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
+import { explainImpossibleBudget, explainIngressClass, explainStatus } from './statusCauses.ts'
+import { explainSharedClaim, explainUnboundPvc, hasReplicasWithClaim } from './volumeCauses.ts'
 
-const stuckProgressMs = 15 * minuteMs
 /** Maximum number of children searched for an object's cause. The others are still diagnosed individually. */
 const maxChildren = 50
 /** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
@@ -72,6 +72,11 @@ export class Diagnosis implements RuleContext {
   get candidates(): ReadonlySet<GraphResource> {
     this.#candidates ??= new Set([...this.model.graph.all()].filter(mayHaveProblem))
     return this.#candidates
+  }
+
+  /** Whether statuses are replaced by predictions. */
+  get isPrediction(): boolean {
+    return this.#predict !== undefined
   }
 
   /** Returns the object's root cause, or null if it has no problem. */
@@ -124,45 +129,60 @@ export class Diagnosis implements RuleContext {
 
   #explainSymptoms(resource: GraphResource, isStatusStale: boolean): Explanation | null {
     const { symptom, kind } = resource
-    if (!isUnhealthy(resource) || isStatusStale) return this.#explainBrokenLink(resource)
-    if (kind === podKind) return symptom && explainPod(resource, symptom, this)
+    if (isStatusStale || symptom?.type === 'noStatus') return this.#explainBrokenLink(resource)
+    if (!showsFailure(resource)) return this.#explainHealthy(resource)
+    if (kind === podKind)
+      return combine([
+        explainPod(resource, this),
+        resource.isFinished ? null : this.#explainBrokenLink(resource),
+      ])
     // An unhealthy EndpointSlice is diagnosed through its Pods.
     if (kind === endpointSliceKind) return null
-    if (kind === pvcKind && resource.health.state === 'progressing') return this.#explainUnboundPvc(resource)
+    if (kind === pvcKind && resource.health.state === 'progressing') return explainUnboundPvc(resource, this)
     if (!this.model.isInScope(resource)) this.model.requireChildren(resource)
     const children = this.model.graph.childrenOf(resource)
     const { reason, message = '', since = 0 } = resource.health
     const isSyncError =
       syncErrorPattern.test(reason) && resource.links.some(({ relation }) => relation === 'manages')
-    return (
+    const cause =
       this.#explainRejectedPods(resource, children) ??
+      this.#explainSource(resource) ??
       (isSyncError ? null : this.#explainChildren(resource, children)) ??
       explainBlockedRequest(
         { object: toLinkedObject(resource), description: `${kind.kind} ${resource.name}`, message, since },
         this,
-      ) ??
-      this.#explainBrokenLink(resource) ??
+      )
+    const causes = combine([cause, this.#explainBrokenLink(resource)])
+    const explainOwnStatus = (): Explanation | null =>
+      refineStatus(resource, explainStatus(resource, children, this), this)
+    // A load balancer's address does not depend on the Service's Pods.
+    if (kind.key === '/Service') return combine([causes, explainOwnStatus()])
+    return (
+      combine([causes, explainImpossibleBudget(resource)]) ??
       explainEndlessRollout(resource, this) ??
-      refineStatus(resource, this.#explainStatus(resource, children), this)
+      explainOwnStatus()
     )
   }
 
-  #explainUnboundPvc(pvc: GraphResource): Explanation | null {
-    const { model } = this
-    const link = pvc.links.find(({ relation }) => relation === 'uses class')
-    if (link !== undefined && model.isMissing(link)) return explainMissing(pvc, link, pvc.created)
-    const title = `PVC ${pvc.name} is not bound`
-    const warning = model.findWarning(pvc, 'ProvisioningFailed')
-    if (warning !== null)
-      return createExplanation('volume', pvc, { title, detail: warning.message, since: pvc.created })
-    const storageClass = link && model.find(link).resources[0]
-    const bindsImmediately =
-      link === undefined ||
-      (storageClass !== undefined &&
-        textAt(storageClass.object, 'volumeBindingMode') !== 'WaitForFirstConsumer')
-    if (!bindsImmediately || this.now - pvc.created < minuteMs) return null
-    const detail = 'No PersistentVolume matches the claim, and none has been provisioned.'
-    return createExplanation('volume', pvc, { title, detail, since: pvc.created })
+  /** Finds the problems that an object's health does not show. */
+  #explainHealthy(resource: GraphResource): Explanation | null {
+    const brokenLink = this.#explainBrokenLink(resource)
+    const isCronJob = isScheduledCronJob(resource)
+    if (!isCronJob && !hasReplicasWithClaim(resource)) return brokenLink
+    // These results can change while the object and its targets stay the same.
+    this.healthy.delete(resource)
+    return combine([
+      brokenLink,
+      isCronJob ? explainStoppedCronJob(resource, this) : explainSharedClaim(resource, this.model),
+    ])
+  }
+
+  /** A Flux object that waits for a failed source has the cause of that source. */
+  #explainSource({ links, health }: GraphResource): Explanation | null {
+    const link = links.find(({ relation }) => relation === 'uses source')
+    if (link === undefined || !/Artifact|Source|Chart/.test(health.reason)) return null
+    const [source] = this.model.find(link).resources
+    return source?.health.state === 'degraded' ? this.explain(source) : null
   }
 
   /** A Deployment copies the failure from its ReplicaSet. Other workloads report it only in an event. */
@@ -184,8 +204,14 @@ export class Diagnosis implements RuleContext {
     const linked = resource.links
       .filter(({ relation }) => relation === 'manages' || resource.kind.key === 'policy/PodDisruptionBudget')
       .flatMap(link => this.#findTargets(resource, link))
+    // During a restart loop, a ReplicaSet can be ready again before its Deployment is.
+    const owned = children.flatMap(child =>
+      child.kind.key === 'apps/ReplicaSet' && !isUnhealthy(child)
+        ? this.model.graph.childrenOf(child)
+        : child,
+    )
     let worst: Explanation | null = null
-    for (const child of [...children, ...linked].filter(isUnhealthy).sort(byId).slice(0, maxChildren)) {
+    for (const child of [...owned, ...linked].filter(showsFailure).sort(byId).slice(0, maxChildren)) {
       const result = this.explain(child)
       if (severityOf(result?.cause.state ?? null) > severityOf(worst?.cause.state ?? null)) worst = result
     }
@@ -200,44 +226,27 @@ export class Diagnosis implements RuleContext {
 
   #explainBrokenLink(resource: GraphResource): Explanation | null {
     const links = getRequiredLinks(resource)
-    const brokenLink = links.find(link => this.model.isMissing(link))
-    if (brokenLink !== undefined) return explainMissing(resource, brokenLink)
+    const missing = links
+      .filter(link => this.model.isMissing(link))
+      .map(link => explainMissing(resource, link))
     if (isRoute(resource.kind))
-      return explainBackendPort(resource, this.model) ?? this.#routeCauses.explain(resource)
-    if (links[0] && hasOnlyNamedTargets(resource)) return explainTargetPort(resource, links[0], this.model)
+      return combine([
+        ...missing,
+        explainBackendPort(resource, this.model),
+        this.#routeCauses.explain(resource),
+        explainIngressClass(resource, this),
+      ])
+    if (missing.length > 0) return combine(missing)
     const targetIds = links.map(link => this.model.targetInScope(link)?.id ?? '')
+    if (links[0] && resource.kind.key === '/Service') {
+      const pod = findListeningPod(resource, links[0], this.model)
+      if (pod === undefined) return explainTargetPort(resource, links[0], this.model)
+      targetIds.push(pod.id)
+    }
     const hasAllTargets = !targetIds.includes('')
-    if (this.model.isInScope(resource) && !isUnhealthy(resource) && resource.churn === null && hasAllTargets)
+    if (this.model.isInScope(resource) && !showsFailure(resource) && resource.churn === null && hasAllTargets)
       this.healthy.set(resource, targetIds)
     return null
-  }
-
-  #explainStatus(resource: GraphResource, children: readonly GraphResource[]): Explanation | null {
-    const { health, kind } = resource
-    const { state, reason, message, since } = health
-    const title = `${kind.kind} ${resource.name} is ${state === 'unknown' ? 'in an unknown state' : state}: ${reason || `${healthLabel(health)} ready`}`
-    if (state === 'degraded') {
-      // Ignore a workload that is still starting. A stuck Pod is reported separately.
-      const isStarting =
-        reason === '' && (children.some(isUnhealthy) || this.now - resource.created < minuteMs)
-      const code = kind.key === '/Node' ? 'node' : 'status'
-      return isStarting ? null : createExplanation(code, resource, { title, detail: message, since })
-    }
-    const warning =
-      kind.key === '/Service' ? this.model.findWarning(resource, 'SyncLoadBalancerFailed') : null
-    if (warning !== null)
-      return createExplanation('status', resource, { title, detail: warning.message, since })
-    // Report objects that have no status, so that the cluster does not appear healthy.
-    const isPastStartup = resource.created === 0 || this.now - resource.created > minuteMs
-    if (state === 'unknown' && since === undefined && isPastStartup)
-      return createExplanation('status', resource, { title, detail: message, state })
-    if (since === undefined || this.now - since < stuckProgressMs || kind.key === 'batch/Job') return null
-    return createExplanation('status', resource, {
-      title,
-      detail: message,
-      since,
-      state: state === 'unknown' ? state : 'progressing',
-    })
   }
 }
 

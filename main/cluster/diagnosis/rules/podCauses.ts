@@ -1,64 +1,80 @@
-/** Explains why a Pod is not running or ready. A symptom's `detail` is a container, image or reason. */
+/** Explains why a Pod is not running or ready. */
 
 import {
   type ClusterModel,
   type GraphResource,
   type Link,
   linkByName,
-  pvcKind,
   type Symptom,
 } from '#main/cluster/model/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import {
+  combine,
   createExplanation,
   type Explanation,
   explainMissing,
-  minuteMs,
   type RuleContext,
   toUnlinkedObject,
 } from './causes.ts'
+import { explainContainer, readyGraceMs, startGraceMs } from './containerCauses.ts'
+import { explainAbsentScheduler, explainPlacement } from './schedulingCauses.ts'
+import { explainMultiAttach, explainPodClaims } from './volumeCauses.ts'
 
-/** How long a Pod can take to start or become ready before that is reported. */
-const startGraceMs = 2 * minuteMs
-
-export function explainPod(pod: GraphResource, symptom: Symptom, context: RuleContext): Explanation | null {
-  const { type, detail: subject, message: detail, since } = symptom
+export function explainPod(pod: GraphResource, context: RuleContext): Explanation | null {
+  const { symptom } = pod
   const workload = workloadOf(pod, context)
-  const workloadLabel = `${workload.kind.kind} ${workload.name}`
-  const explainAs = (code: 'start' | 'pod', title: string) =>
-    createExplanation(code, workload, { title, detail, since })
+  if (symptom === null) return explainContainers(pod, workload, context)
+  const { type, detail: reason, message: detail, since } = symptom
   switch (type) {
+    case 'noScheduler':
+      return explainAbsentScheduler(pod, workload, context)
     case 'unscheduled':
-      return explainPvcFailure(pod, symptom, context) ?? explainUnscheduled(workload, symptom)
-    case 'image':
-      return createExplanation('image', workload, {
-        title: `Cannot pull image ${subject}`,
-        detail,
-        since,
-        key: subject,
-      })
-    case 'outOfMemory':
-      return createExplanation('memory', workload, {
-        title: `Container ${subject} of ${workloadLabel} runs out of memory`,
-        detail:
-          'The container was OOMKilled. Compare its memory use with its limit and with the free memory of its node.',
-        since,
-      })
-    case 'crash':
-      return explainCrash(pod, workload, symptom, context)
-    case 'configuration':
-    case 'cannotStart':
+      return combine([
+        explainPodClaims(pod, symptom, context) ?? explainPlacement(pod, workload, symptom, context),
+        explainMissingLinks(pod, since, context.model),
+      ])
+    case 'rejected': {
+      const title = `Pods of ${workload.kind.kind} ${workload.name} failed: ${reason}`
+      // An eviction or a deadline also kills the containers.
       return (
-        explainMissingConfig(pod, symptom, context) ??
-        explainAs('start', `Container ${subject} of ${workloadLabel} cannot start`)
+        (reason === 'Failed' ? explainContainers(pod, workload, context) : null) ??
+        createExplanation('pod', workload, { title, detail, since })
       )
-    case 'rejected':
-      return explainAs('pod', `Pods of ${workloadLabel} failed: ${subject}`)
-    case 'starting':
-      return explainNodeFailure(pod, context) ?? explainSlowStart(pod, workload, symptom, context)
-    default:
-      return explainNodeFailure(pod, context) ?? explainNotReady(pod, workload, symptom, context)
+    }
+    default: {
+      // The container statuses on a failed node are out of date.
+      const cause = explainNodeFailure(pod, context) ?? explainContainers(pod, workload, context)
+      if (cause !== null || pod.containerFaults.some(fault => fault.type !== 'restarted')) return cause
+      return type === 'starting'
+        ? explainSlowStart(pod, workload, symptom, context)
+        : explainNotReady(workload, symptom, context)
+    }
   }
+}
+
+function explainContainers(
+  pod: GraphResource,
+  workload: GraphResource,
+  context: RuleContext,
+): Explanation | null {
+  const since = pod.symptom?.since ?? 0
+  // A proxy is often not ready only because the container beside it is down.
+  const hasStopped = pod.containerFaults.some(({ type }) => /^(image|cannotStart|exited)$/.test(type))
+  const faults = pod.containerFaults
+    .filter(({ type }) => !hasStopped || type !== 'notReady')
+    .sort((a, b) => Number(a.type === 'restarted') - Number(b.type === 'restarted'))
+  const results: Explanation[] = []
+  for (const fault of faults) {
+    const result =
+      (fault.type === 'cannotStart'
+        ? explainMissingConfig(pod, { message: fault.message, since }, context)
+        : null) ?? explainContainer({ pod, workload, fault }, context)
+    if (result === null) continue
+    const { id, title } = result.cause
+    const isIdTaken = results.some(({ cause }) => cause.id === id && cause.title !== title)
+    results.push(isIdTaken ? { ...result, cause: { ...result.cause, id: `${id}|${fault.name}` } } : result)
+  }
+  return combine(results)
 }
 
 /** The topmost owner that has a Pod template, which is where users fix a Pod. */
@@ -76,84 +92,10 @@ export function explainNodeFailure(pod: GraphResource, { model, explain }: RuleC
   return node?.health.reason.startsWith('NotReady') ? explain(node) : null
 }
 
-function explainPvcFailure(
-  pod: GraphResource,
-  { message, since }: Symptom,
-  { model, explain }: RuleContext,
-): Explanation | null {
-  for (const link of pod.links) {
-    if (link.kind !== pvcKind) continue
-    if (model.isMissing(link)) return explainMissing(pod, link, since)
-    const [pvc] = model.find(link).resources
-    if (pvc === undefined || pvc.health.state === 'healthy') continue
-    const cause = explain(pvc)
-    if (cause !== null) return cause
-    if (/unbound immediate|persistent volumes to bind/.test(message))
-      return createExplanation('volume', pvc, {
-        title: `PVC ${pvc.name} is not bound`,
-        detail: message,
-        since,
-      })
-  }
-  return null
-}
-
-export function explainUnscheduled(
-  workload: GraphResource,
-  { message, since }: Pick<Symptom, 'message' | 'since'>,
-): Explanation {
-  // The scheduler appends why preemption does not help, which repeats the reasons.
-  const [detail = ''] = message.split(/\.? (?:no new claims to deallocate, )?preemption:/)
-  const resourceNames = [...detail.matchAll(/Insufficient ([\w./-]*\w)/g)].map(([, name]) => name)
-  const insufficient = [...new Set(resourceNames)].sort().join(', ')
-  if (insufficient !== '')
-    return createExplanation('scheduling', workload, {
-      title: `No node has enough ${insufficient}`,
-      detail,
-      since,
-      key: insufficient,
-    })
-  const workloadLabel = `${workload.kind.kind} ${workload.name}`
-  const titles: readonly (readonly [RegExp, string])[] = [
-    [/Too many pods/, 'No node has room for more Pods'],
-    [/node affinity\/selector/, `No node matches the node selector or affinity of ${workloadLabel}`],
-    [/pod (anti-)?affinity|topology spread/, `No node satisfies the Pod placement rules of ${workloadLabel}`],
-    [/untolerated taint/, `${workloadLabel} does not tolerate the taints of any node`],
-  ]
-  const title =
-    titles.find(([pattern]) => pattern.test(detail))?.[1] ?? `Pods of ${workloadLabel} cannot be scheduled`
-  return createExplanation('scheduling', workload, { title, detail, since })
-}
-
-function explainCrash(
-  pod: GraphResource,
-  workload: GraphResource,
-  symptom: Symptom,
-  { model, now }: RuleContext,
-): Explanation {
-  const { detail, message, since, exitCode, isFinished } = symptom
-  const container = `Container ${detail} of ${workload.kind.kind} ${workload.name}`
-  const probeWarning = model.findWarning(pod, 'Unhealthy')
-  if (
-    probeWarning !== null &&
-    /^(Liveness|Startup) probe/.test(probeWarning.message) &&
-    now - probeWarning.since < 10 * minuteMs
-  )
-    return createExplanation('probe', workload, {
-      title: `${container} is restarted by a failing probe`,
-      detail: probeWarning.message,
-      since,
-    })
-  const advice =
-    exitCode === undefined ? 'Check its logs.' : `It exited with code ${exitCode}. Check its logs.`
-  const title = isFinished ? `${container} failed` : `${container} keeps crashing`
-  return createExplanation('crash', workload, { title, detail: `${advice}\n${message}`.trim(), since })
-}
-
 /** Finds a missing ConfigMap, Secret or key from the kubelet's message, since Secrets may be unreadable. */
 function explainMissingConfig(
   pod: GraphResource,
-  { message, since }: Symptom,
+  { message, since }: Pick<Symptom, 'message' | 'since'>,
   { model }: RuleContext,
 ): Explanation | null {
   const linkFor = (kind: string, name: string) => {
@@ -167,8 +109,12 @@ function explainMissingConfig(
     /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
   if (objectKind !== undefined)
     return explainMissingKey(model, linkFor(objectKind, objectName), key, { message, since })
-  const missingLink = pod.links.find(link => !link.isOptional && model.isMissing(link))
-  return missingLink === undefined ? null : explainMissing(pod, missingLink, since)
+  return explainMissingLinks(pod, since, model)
+}
+
+function explainMissingLinks(pod: GraphResource, since: number, model: ClusterModel): Explanation | null {
+  const links = pod.links.filter(link => !link.isOptional && model.isMissing(link))
+  return combine(links.map(link => explainMissing(pod, link, since)))
 }
 
 export function explainMissingKey(
@@ -193,12 +139,19 @@ function explainSlowStart(
 ): Explanation | null {
   const { since } = symptom
   const { model, now } = context
-  const warning = model.findWarning(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox')
+  const warning = model.findWarning(
+    pod,
+    'FailedMount',
+    'FailedAttachVolume',
+    'FailedMapVolume',
+    'FailedCreatePodSandBox',
+    'NetworkNotReady',
+  )
   const waitedMs = now - since
   // Most Pods start within seconds, so their references are not looked up before that.
   if (warning === null && waitedMs < 10_000) return null
   const cause = explainMissingConfig(pod, { ...symptom, message: warning?.message ?? '' }, context)
-  if (cause !== null || waitedMs < (warning === null ? 5 * minuteMs : startGraceMs)) return cause
+  if (cause !== null || waitedMs < (warning === null ? startGraceMs : readyGraceMs)) return cause
   const workloadLabel = `${workload.kind.kind} ${workload.name}`
   if (warning === null)
     return createExplanation('start', workload, {
@@ -208,25 +161,23 @@ function explainSlowStart(
       since,
       state: 'progressing',
     })
-  const title =
-    warning.detail === 'FailedCreatePodSandBox'
-      ? `Cannot create the Pod sandbox for ${workloadLabel}`
-      : `Cannot mount a volume of ${workloadLabel}`
-  return createExplanation('start', workload, { title, detail: warning.message, since })
+  const title = /^(FailedCreatePodSandBox|NetworkNotReady)$/.test(warning.detail)
+    ? `Cannot create the Pod sandbox for ${workloadLabel}`
+    : `Cannot mount a volume of ${workloadLabel}`
+  const detail = warning.message.includes('OOM-killed')
+    ? `The sandbox was OOM-killed, so the Pod’s memory limit is probably too low.\n${warning.message}`
+    : warning.message
+  return explainMultiAttach(pod, model) ?? createExplanation('start', workload, { title, detail, since })
 }
 
+/** No container is at fault, as with an unmet readiness gate. */
 function explainNotReady(
-  pod: GraphResource,
   workload: GraphResource,
-  { detail, message, since }: Symptom,
-  { model, now }: RuleContext,
+  { message, since }: Symptom,
+  { now }: RuleContext,
 ): Explanation | null {
-  if (now - since < startGraceMs) return null
-  const workloadLabel = `${workload.kind.kind} ${workload.name}`
-  const title =
-    detail === ''
-      ? `Pods of ${workloadLabel} are not ready`
-      : `Container ${detail} of ${workloadLabel} is not ready`
-  const warning = model.findWarning(pod, 'Unhealthy')
-  return createExplanation('probe', workload, { title, detail: warning?.message ?? message, since })
+  const title = `Pods of ${workload.kind.kind} ${workload.name} are not ready`
+  return now - since < readyGraceMs
+    ? null
+    : createExplanation('probe', workload, { title, detail: message, since })
 }

@@ -11,30 +11,69 @@ import { podPorts } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { createExplanation, type Explanation } from './causes.ts'
 
-/** Whether the Service has endpoints only if its Pods declare a port by name. */
-export function hasOnlyNamedTargets({ kind, networkSpec }: GraphResource): boolean {
-  const ports = kind.key === '/Service' ? listAt(networkSpec, 'ports') : []
-  return ports.length > 0 && ports.every(port => typeof at(port, 'targetPort') === 'string')
+interface Target {
+  readonly port: unknown
+  readonly protocol: string
 }
 
-/** One resolved port is enough, because charts often list optional ports, such as `metrics`. */
+function listTargets({ networkSpec }: GraphResource): readonly Target[] {
+  return listAt(networkSpec, 'ports').map(item => ({
+    port: at(item, 'targetPort') || at(item, 'port'),
+    protocol: textAt(item, 'protocol') || 'TCP',
+  }))
+}
+
+function mayListen({ networkSpec, pod }: GraphResource, { port, protocol }: Target): boolean {
+  const declared = podPorts(networkSpec).filter(({ name, number }) => name === port || number === port)
+  if (declared.some(item => item.protocol === protocol)) return true
+  if (typeof port === 'string') return false
+  if (protocol === 'TCP' && listAt(networkSpec, 'probedPorts').includes(port)) return true
+  // A container that declares no ports can listen on any.
+  return (
+    declared.length === 0 && listAt(pod?.spec, 'containers').some(item => listAt(item, 'ports').length === 0)
+  )
+}
+
+/** A selected Pod that may serve the Service. One port is enough, because charts often list optional ones. */
+export function findListeningPod(
+  service: GraphResource,
+  { namespace, selector }: Link,
+  model: ClusterModel,
+): GraphResource | undefined {
+  const targets = listTargets(service)
+  for (const item of model.graph.select(namespace, selector ?? []))
+    if (item.kind === podKind && (targets.length === 0 || targets.some(target => mayListen(item, target))))
+      return item
+  return undefined
+}
+
+/** For a Service for which `findListeningPod` finds nothing. */
 export function explainTargetPort(
   service: GraphResource,
   link: Link,
   model: ClusterModel,
 ): Explanation | null {
-  const ports = listAt(service.networkSpec, 'ports')
-  const names = ports.map(port => textAt(port, 'targetPort'))
-  const targets = ports.map((port, index) => `${names[index]}/${textAt(port, 'protocol') || 'TCP'}`)
   const { resources, availability } = model.find(link)
   const pods = resources.filter(({ kind }) => kind === podKind)
-  const hasTarget = (pod: GraphResource): boolean =>
-    podPorts(pod.networkSpec).some(({ name, protocol }) => targets.includes(`${name}/${protocol}`))
-  if (availability !== 'known' || pods.length === 0 || pods.some(hasTarget)) return null
-  return createExplanation('targetPort', service, {
-    title: `targetPort ${[...new Set(names)].join(', ')} of Service ${service.name} is not a port of its Pods`,
-    detail: `No selected Pod declares ${targets.join(' or ')}, so the Service has no endpoints. Correct targetPort or the name of the container port.`,
+  if (availability !== 'known' || pods.length === 0) return null
+  const targets = listTargets(service)
+  const wanted = targets.map(({ port, protocol }) => `${port}/${protocol}`).join(' or ')
+  const ports = [...new Set(targets.map(({ port }) => port))].join(', ')
+  if (targets.every(({ port }) => typeof port === 'string'))
+    return createExplanation('targetPort', service, {
+      title: `targetPort ${ports} of Service ${service.name} is not a port of its Pods`,
+      detail: `No selected Pod declares ${wanted}, so the Service has no endpoints. Correct targetPort or the name of the container port.`,
+    })
+  const declared = pods.flatMap(pod => podPorts(pod.networkSpec))
+  if (declared.length === 0) return null
+  const offered = [...new Set(declared.map(({ number, protocol }) => `${number}/${protocol}`))].sort()
+  const result = createExplanation('targetPort', service, {
+    title: declared.some(({ number }) => targets.some(({ port }) => port === number))
+      ? `Service ${service.name} probably uses the wrong protocol`
+      : `targetPort ${ports} of Service ${service.name} is probably wrong`,
+    detail: `The Service targets ${wanted}, but its Pods declare only ${offered.join(', ')}. Connections fail unless the Pods listen on a port that they do not declare.`,
   })
+  return { ...result, isLikely: true }
 }
 
 /** @param isStrict whether to accept only what the Ingress API specifies */

@@ -2,8 +2,9 @@ import { type GraphResource, podKind, toLinkedObject } from '#main/cluster/model
 import type { Steps } from '#shared/async/index.ts'
 import type { ClusterProblem, ClusterProblems } from '#shared/ipc/index.ts'
 import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
-import { idOfObject, severityOf } from './causes.ts'
+import { type Explanation, idOfObject, severityOf } from './causes.ts'
 import type { Diagnosis } from './diagnosis.ts'
+import { carriesTraffic, type Harm, harmOfOutage, harmOrder, isDown } from './harm.ts'
 import { effectOrder, type Outage } from './rootCauses.ts'
 
 interface CauseGroup extends Outage {
@@ -13,13 +14,24 @@ interface CauseGroup extends Outage {
   /** The errors that stalled controllers report, by cause ID. */
   readonly errors: Map<string, Evidence>
   podCount: number
+  harm: Harm
+  /** Whether a Service or route is down. */
+  losesTraffic: boolean
+  /** The causes that share this ID, by title. Replicas can fail in different containers. */
+  readonly variants: Map<string, Cause>
+}
+
+interface Member {
+  readonly resource: GraphResource
+  readonly cause: Cause
+  readonly explanation: Explanation | null
 }
 
 const maxProblems = 100
 const maxAffected = 8
 const maxEvidence = 10
 
-/** Groups the reported failures and the problems of these objects by root cause, and ranks them by effect. */
+/** Groups the reported failures and the problems of these objects by root cause, and ranks them by harm. */
 export function* listProblems(
   diagnosis: Diagnosis,
   resources: Iterable<GraphResource>,
@@ -27,9 +39,10 @@ export function* listProblems(
 ): Steps<Pick<ClusterProblems, 'problems' | 'total'>> {
   const groups = yield* groupByCause(diagnosis, resources)
   return {
-    problems: groups
-      .slice(0, listAll ? undefined : maxProblems)
-      .map(group => toProblem(group, listAll ? undefined : maxAffected)),
+    problems: groups.slice(0, listAll ? undefined : maxProblems).map(group => ({
+      ...toProblem(group, listAll ? undefined : maxAffected),
+      ...(!diagnosis.isPrediction && { harm: group.harm }),
+    })),
     total: groups.length,
   }
 }
@@ -38,7 +51,6 @@ function* groupByCause(
   diagnosis: Diagnosis,
   resources: Iterable<GraphResource>,
 ): Steps<readonly CauseGroup[]> {
-  const { graph } = diagnosis.model
   const groups = new Map<string, CauseGroup>()
   for (const [id, outage] of diagnosis.rootCauses.outages) {
     const affected = outage.failures.flatMap(({ responsibleObject, affected = [] }) => [
@@ -52,26 +64,53 @@ function* groupByCause(
     const cause = diagnosis.causeOf(resource)
     if (cause === null) continue
     const explanation = diagnosis.explain(resource)
-    const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = explanation ?? {}
-    const group =
-      groups.get(cause.id) ?? createGroup({ cause, effect, chain, failures: [], suggestedFix: '' })
-    groups.set(cause.id, group)
-    if (explanation?.blockedId && explanation.cause.id !== cause.id)
-      group.errors.set(explanation.cause.id, {
-        text: explanation.cause.detail,
-        observedAt: explanation.cause.since,
-      })
-    if (isEarlier(cause, group.cause)) group.cause = cause
-    const root = graph.rootOf(resource) ?? resource
-    group.roots.set(root.id, toLinkedObject(root))
-    if (resource.kind === podKind) group.podCount++
+    addToGroup(groups, diagnosis, { resource, cause, explanation })
+    // A forecast reports one outcome for each object.
+    for (const other of diagnosis.isPrediction ? [] : (explanation?.others ?? [])) {
+      const root = diagnosis.rootCauses.causeOf('', other)
+      if (root !== null && root.id !== cause.id)
+        addToGroup(groups, diagnosis, { resource, cause: root, explanation: other })
+    }
   }
-  return [...groups.values()].sort(bySeverity)
+  return [...groups.values()].sort(diagnosis.isPrediction ? bySeverity : byHarm)
+}
+
+function addToGroup(
+  groups: Map<string, CauseGroup>,
+  diagnosis: Diagnosis,
+  { resource, cause, explanation }: Member,
+): void {
+  const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = explanation ?? {}
+  const group = groups.get(cause.id) ?? createGroup({ cause, effect, chain, failures: [], suggestedFix: '' })
+  groups.set(cause.id, group)
+  if (explanation?.blockedId && explanation.cause.id !== cause.id)
+    group.errors.set(explanation.cause.id, {
+      text: explanation.cause.detail,
+      observedAt: explanation.cause.since,
+    })
+  if (isEarlier(cause, group.cause)) group.cause = cause
+  const root = diagnosis.model.graph.rootOf(resource) ?? resource
+  group.roots.set(root.id, toLinkedObject(root))
+  if (resource.kind === podKind) group.podCount++
+  if (diagnosis.isPrediction) return
+  const variant = group.variants.get(cause.title)
+  if (variant === undefined || isEarlier(cause, variant)) group.variants.set(cause.title, cause)
+  if (group.harm === 'blocked' || !isDown(resource, cause, diagnosis)) return
+  group.harm = 'down'
+  group.losesTraffic ||= carriesTraffic(resource) && cause.state === 'degraded'
 }
 
 function createGroup(outage: Outage, affected: readonly LinkedObject[] = []): CauseGroup {
   const roots = new Map(affected.map(item => [idOfObject(item), item]))
-  return { ...outage, roots, errors: new Map(), podCount: 0 }
+  return {
+    ...outage,
+    roots,
+    errors: new Map(),
+    podCount: 0,
+    harm: harmOfOutage(outage),
+    losesTraffic: false,
+    variants: new Map(),
+  }
 }
 
 /** Orders causes by time, then name, so that a group's representative cause is deterministic. */
@@ -80,6 +119,14 @@ function isEarlier(a: Cause, b: Cause): boolean {
   const keyOf = ({ responsibleObject, title, detail }: Cause): string =>
     `${responsibleObject.name} ${title} ${idOfObject(responsibleObject)} ${detail}`
   return order === 0 ? keyOf(a) < keyOf(b) : order < 0
+}
+
+function byHarm(a: CauseGroup, b: CauseGroup): number {
+  return (
+    harmOrder.indexOf(a.harm) - harmOrder.indexOf(b.harm) ||
+    Number(b.losesTraffic) - Number(a.losesTraffic) ||
+    bySeverity(a, b)
+  )
 }
 
 function bySeverity(a: CauseGroup, b: CauseGroup): number {
@@ -94,14 +141,22 @@ function bySeverity(a: CauseGroup, b: CauseGroup): number {
 }
 
 function toProblem(
-  { cause, effect, chain, failures, suggestedFix, roots, errors, podCount }: CauseGroup,
+  { cause, effect, chain, failures, suggestedFix, roots, errors, variants, podCount }: CauseGroup,
   limit?: number,
 ): ClusterProblem {
   // The title and detail describe only the first failure.
   const evidence = failures.flatMap(({ title, detail, evidence = [] }, index) =>
     index === 0 || detail === cause.detail ? evidence : [{ text: `${title}. ${detail}`, observedAt: 0 }],
   )
-  const evidenceByText = new Map([...errors.values(), ...evidence].map(item => [item.text, item]))
+  const otherCauses = [...variants.values()]
+    .filter(
+      ({ title, code }) => title !== cause.title && /^(crash|memory|probe|start|pod|scheduling)$/.test(code),
+    )
+    .sort((a, b) => (a.title < b.title ? -1 : 1))
+    .map(({ title, detail }) => ({ text: `${title}. ${detail}`.trim(), observedAt: 0 }))
+  const evidenceByText = new Map(
+    [...errors.values(), ...evidence, ...otherCauses].map(item => [item.text, item]),
+  )
   const namespaces = [
     ...failures.flatMap(item => item.namespaces ?? []),
     ...[cause.responsibleObject, ...roots.values()].map(item =>

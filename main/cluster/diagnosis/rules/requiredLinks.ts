@@ -6,8 +6,20 @@ export const extensionGroupPattern = /^(admissionregistration|apiextensions|apir
 export function mayHaveProblem(resource: GraphResource): boolean {
   return (
     resource.kind !== eventKind &&
-    (isUnhealthy(resource) || resource.churn !== null || getRequiredLinks(resource).length > 0)
+    (showsFailure(resource) ||
+      resource.churn !== null ||
+      isScheduledCronJob(resource) ||
+      getRequiredLinks(resource).length > 0)
   )
+}
+
+/** Whether the object is unhealthy, or is a Pod that may be between restarts. */
+export function showsFailure(resource: GraphResource): boolean {
+  return isUnhealthy(resource) || resource.containerFaults.length > 0
+}
+
+export function isScheduledCronJob({ kind, health, excerpt }: GraphResource): boolean {
+  return kind.key === 'batch/CronJob' && health.state !== 'suspended' && excerpt !== null
 }
 
 /** Links whose target must exist. Webhook and APIService backends are left to the admission checks. */

@@ -135,7 +135,7 @@ export function explainService(service: GraphResource, context: RuleContext): Ex
   if (link === undefined) return null
   if (model.isMissing(link)) return explainMissing(service, link)
   const own = explain(service)
-  if (own?.cause.code === 'targetPort') return own
+  if (own?.cause.code === 'targetPort' && !own.isLikely) return own
   const selected = model.find(link).resources.toSorted(byId)
   for (const resource of selected) {
     const explanation = explain(resource)
@@ -174,6 +174,7 @@ function createOutage({ failure, root, chain }: CausePath, others: readonly Caus
       code: isSelfExplanatory ? failure.code : root.code,
       detail: isSelfExplanatory ? failure.detail : `${root.title}. ${failure.detail}\n${root.detail}`.trim(),
       since: root.since || failure.since,
+      ...(root.container && { container: root.container }),
     },
     effect,
     chain: [...objects.values()],

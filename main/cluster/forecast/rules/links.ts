@@ -49,7 +49,8 @@ export function* compareLinks(settlement: Settlement): Steps<Comparison> {
         `A backend port of ${labelOf(resource)} matches only a targetPort of its Service. ingress-nginx accepts that, but other controllers do not.`,
       )
     const added = causes.find(
-      ({ cause }) =>
+      ({ cause, isLikely }) =>
+        !isLikely &&
         !oldCauses.some(item => item.cause.id === cause.id && item.cause.title === cause.title) &&
         isCertain(after, resource, cause),
     )

@@ -5,18 +5,9 @@ import {
   toUnlinkedObject,
 } from '#main/cluster/diagnosis/index.ts'
 import { createLink, type Link, linkByName, podKind, pvcKind } from '#main/cluster/model/index.ts'
-import { kinds, namespaceOf, referencesOf, selectorAt } from '#shared/kinds/index.ts'
-import {
-  at,
-  getListError,
-  type KubeObject,
-  listAt,
-  matchesLabels,
-  quantityToNumber,
-  stringMapAt,
-  textAt,
-} from '#shared/kube/index.ts'
-import { findNode, selectNodeByName } from '#shared/scheduling/index.ts'
+import { kinds, namespaceOf, referencesOf } from '#shared/kinds/index.ts'
+import { at, getListError, type KubeObject, listAt, stringMapAt, textAt } from '#shared/kube/index.ts'
+import { findNode, listBindingMismatches, selectNodeByName } from '#shared/scheduling/index.ts'
 import type { Capacity } from './capacity.ts'
 import { isExpected } from './expected.ts'
 import { explainPodDenial, findClaimDenial } from './nextPod.ts'
@@ -175,7 +166,9 @@ export class ClaimChecker {
     const storageClass = classes.get(className)
     if (storageClass !== undefined && storageClass.provisioner !== 'kubernetes.io/no-provisioner') return null
     const volume = [...cluster.objects(kinds.volume, '').values()].find(
-      item => (this.#reserved.get(item) ?? link.name) === link.name && canBind(claim, className, item),
+      item =>
+        (this.#reserved.get(item) ?? link.name) === link.name &&
+        listBindingMismatches(claim, className, item).length === 0,
     )
     if (volume !== undefined) this.#reserved.set(volume, link.name)
     const isKnown = [kinds.storageClass, kinds.volume].every(
@@ -189,24 +182,4 @@ export class ClaimChecker {
       detail: 'No available PersistentVolume matches the claim, and no StorageClass provisions one.',
     })
   }
-}
-
-/** Source: FindMatchingVolume in k8s.io/component-helpers/storage/volume. */
-function canBind(claim: KubeObject, className: string, volume: KubeObject): boolean {
-  const size = quantityToNumber(textAt(volume, 'spec', 'capacity', 'storage')) ?? 0
-  if (size < (quantityToNumber(textAt(claim, 'spec', 'resources', 'requests', 'storage')) ?? 0)) return false
-  const claimRef = at(volume, 'spec', 'claimRef')
-  if (claimRef)
-    return (
-      at(claimRef, 'name') === claim.metadata.name &&
-      at(claimRef, 'namespace') === namespaceOf(claim) &&
-      ['', claim.metadata.uid].includes(textAt(claimRef, 'uid'))
-    )
-  return (
-    textAt(volume, 'spec', 'storageClassName') === className &&
-    listAt(claim, 'spec', 'accessModes').every(mode =>
-      listAt(volume, 'spec', 'accessModes').includes(mode),
-    ) &&
-    matchesLabels(selectorAt(claim, 'spec', 'selector') ?? [], volume.metadata.labels)
-  )
 }
