@@ -73,3 +73,22 @@ export function diagnose(model: ClusterModel, candidates?: Diagnosis['candidates
   const diagnosis = new Diagnosis({ model, evidence, now, ...(candidates && { candidates }) })
   return { diagnosis, ...runSteps(listProblems(diagnosis, diagnosis.candidates, true)) }
 }
+
+/** The problems of exported lists at their newest timestamp. A kind without a list is unreadable. */
+export function diagnoseLists(lists: readonly { kind: string; items: readonly KubeObject[] }[]) {
+  const absent = resources.filter(info => !lists.some(({ kind }) => kind === `${info.kind}List`))
+  const hidden = Object.fromEntries(absent.map(({ kind }) => [kind, 'unreadable' as const]))
+  const objects = lists
+    .flatMap(({ items }) => items)
+    .filter(item => {
+      const info = apis.findKind(parseApiVersion(item.apiVersion).group, item.kind)
+      return info && (item.kind !== 'Event' || (item.type === 'Warning' && toGraphResource(apis, info, item)))
+    })
+  const times = JSON.stringify(lists).match(/(?<=(?:Time|[^n]Timestamp|creationTimestamp)":")[^"]+/g) ?? []
+  const diagnosis = new Diagnosis({
+    model: createModel(objects, { hidden }),
+    evidence: { reports: [], trace: () => undefined },
+    now: Math.max(...times.map(Date.parse)),
+  })
+  return runSteps(listProblems(diagnosis, diagnosis.candidates, true)).problems
+}
