@@ -39,7 +39,7 @@ const layers = {
     'async ip kube',
     'commands overlay quantity secrets',
     'diff kinds printing rbac',
-    'cel manifest network scheduling',
+    'cel changes manifest network scheduling',
     'apiserver',
     'admission',
     'policy',

@@ -135,7 +135,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
         readState: (context, signal, read) => readLoaded(services, { context, signal }, read),
         openDraft: writeServices.handlers['writes.openDraft'],
       }),
-      ...createFixHandlers(),
+      ...createFixHandlers(forecastDeps),
       ...createPredictionHandlers(forecastDeps, writeServices.writes, upgrade),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),

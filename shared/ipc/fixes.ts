@@ -67,11 +67,16 @@ const linkedObjectSchema = z.object({
 const adviceSubjectSchema = z.object({
   id: z.string(),
   code: z.string(),
+  /** Read only for the errors of the API server that it quotes. */
+  detail: z.string(),
   since: z.number(),
-  finding: z.string(),
+  container: z.object({ name: z.string() }).optional(),
   responsibleObject: linkedObjectSchema,
   chain: z.array(linkedObjectSchema).readonly(),
   affected: z.array(linkedObjectSchema).readonly(),
+  affectedCount: z.number(),
+  blocksRequests: z.boolean(),
+  namespaces: z.array(z.string()).readonly().nullable(),
 })
 export type AdviceSubject = z.infer<typeof adviceSubjectSchema>
 

@@ -1,3 +1,4 @@
+import type { WorkloadRevision } from '#shared/changes/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { method } from './define.ts'
 import { contextId, objectRef, z } from './schemas.ts'
@@ -181,16 +182,7 @@ export const operations = {
     }),
   ),
   /** Lists the revisions available for rollback, newest first. */
-  'operations.revisions': method<
-    readonly {
-      readonly revision: number
-      readonly name: string
-      readonly at: number
-      readonly changeCause: string
-      readonly images: readonly string[]
-      readonly isCurrent: boolean
-      readonly template: Readonly<Record<string, unknown>>
-    }[]
+  'operations.revisions': method<readonly WorkloadRevision[]
   >()(z.strictObject({ context: contextId, ref: objectRef })),
   'operations.stuck': method<StuckDeletion | null>()(z.strictObject({ context: contextId, ref: objectRef })),
   'operations.deletionPreview': method<DeletionPreview>()(

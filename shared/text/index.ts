@@ -1,6 +1,6 @@
 /** Text formatting helpers: byte sizes, pluralization, truncation and Go-style quoting. */
 export { formatBytes } from './bytes.ts'
-export { nearestName } from './nearestName.ts'
+export { findIntendedName, nearestName } from './nearestName.ts'
 export { pluralize } from './pluralize.ts'
 export { quoteGo, shortEscapes } from './quoteGo.ts'
 export {

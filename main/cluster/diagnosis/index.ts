@@ -27,3 +27,4 @@ export { extensionGroupPattern, getRequiredLinks } from './rules/requiredLinks.t
 export { explainService } from './rules/rootCauses.ts'
 export { explainUnscheduled } from './rules/schedulingCauses.ts'
 export { type DiagnosisDependencies, type DiagnosisQuery, watchDiagnosis } from './watchDiagnosis.ts'
+export { findNearMiss } from './rules/nearMiss.ts'

@@ -2,6 +2,7 @@ import { mapStream, shareStream, waitForSettled } from '#main/cluster/live/index
 import { toPlaceholderName } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type {
+  AdviceSubject,
   Forecast,
   ForecastStatus,
   HandlersOf,
@@ -15,6 +16,7 @@ import { forecastChange } from './rules/change.ts'
 import { type ForecastInput, notPredicted, type WithGaps } from './rules/context.ts'
 import { type DrainReport, findBlockingPdbs } from './rules/drainBudgets.ts'
 import { findBlockingWebhooks, type ObservedWebhook } from './rules/drainWebhooks.ts'
+import { type FixForecast, forecastFix } from './rules/fix.ts'
 import { forecastOutage } from './rules/outage.ts'
 import { isUndoneDeletion } from './rules/removals.ts'
 import { forecastRisks } from './rules/risks.ts'
@@ -74,6 +76,23 @@ export function watchChangeForecast(
   })
   // What could not be checked may keep a problem alive.
   return mapStream(stream, forecast => (forecast.gaps.length > 0 ? { ...forecast, resolves: [] } : forecast))
+}
+
+interface FixQuery {
+  readonly context: ContextId
+  readonly problem: AdviceSubject
+  readonly change: ObjectChange
+}
+
+/** What one write does to a problem. Sends no dry runs. */
+export function checkFix(deps: ForecastDependencies, { context, problem, change }: FixQuery, signal: AbortSignal): Promise<FixForecast & ForecastStatus> {
+  const initial: FixForecast = { effect: 'unseen', breaks: [] }
+  const options = { context, initial, overlay: new Overlay([change]) }
+  return waitForSettled(
+    notify => watchForecast(deps, { ...options, notify, compute: input => forecastFix(input, change, problem) }),
+    ({ complete }) => complete,
+    signal,
+  )
 }
 
 function withGeneratedName(change: ObjectChange, index: number): ObjectChange {

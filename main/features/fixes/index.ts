@@ -1,5 +1,60 @@
-import type { HandlersOf } from '#shared/ipc/index.ts'
+/** Proposes fixes for a problem from the objects in its chain, and checks each one with the forecast. */
 
-export function createFixHandlers(): HandlersOf<'fixes'> {
-  return { 'fixes.advise': async () => ({ fixes: [], change: null, differences: [] }) }
+import { checkFix, type FixForecast, type ForecastDependencies } from '#main/cluster/forecast/index.ts'
+import { readModel } from '#main/cluster/model/index.ts'
+import type { CommandTarget } from '#shared/commands/index.ts'
+import type { Fix, ForecastStatus, HandlersOf } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+import { formatFixCommand, toAction } from './actions.ts'
+import { examineProblem } from './rules/examine.ts'
+import type { Proposal } from './rules/proposal.ts'
+
+interface FixDependencies extends ForecastDependencies {
+  getCommandTarget(context: ContextId): CommandTarget | null
+}
+
+type Verdict = Pick<Fix, 'outcome' | 'note'>
+
+const effectNotes = {
+  unseen: 'The forecast cannot predict whether this ends the problem.',
+  partial: 'This may not be enough for all the affected objects.',
+  stuckPod: 'The failing Pod keeps its old template. Delete it afterward.',
+} as const
+const inputVerdict: Verdict = { outcome: 'unknown', note: 'The result depends on the values that you enter.' }
+
+export function createFixHandlers(deps: FixDependencies): HandlersOf<'fixes'> {
+  return {
+    'fixes.advise': async ({ context, problem }, signal) => {
+      const api = deps.contexts.get(context)
+      const now = deps.getSnapshotTime(context) ?? deps.clock.now()
+      const { value } = await readModel({ ...deps, api, signal }, model => examineProblem(model, problem, now))
+      const { proposals, ...evidence } = value
+      const check = async (proposal: Proposal): Promise<readonly Fix[]> => {
+        const { label, title, change, weakens = false } = proposal
+        const action = toAction(api, proposal)
+        if (action === null) return []
+        const verdict = proposal.needsInput ? inputVerdict : judge(proposal, await checkFix(deps, { context, problem, change }, signal))
+        if (verdict === null) return []
+        const command = formatFixCommand(action, proposal, deps.getCommandTarget(context))
+        return [{ label, title, action, command, weakens, ...verdict }]
+      }
+      // Forecasts that run at the same time share their watches.
+      const fixes = (await Promise.all(proposals.map(check))).flat()
+      return { ...evidence, fixes: fixes.toSorted((a, b) => rankOf(a) - rankOf(b)) }
+    },
+  }
+}
+
+/** Returns null for a fix that must not be offered. */
+function judge({ isGuess, caveat }: Proposal, { effect, breaks, gaps, complete }: FixForecast & ForecastStatus): Verdict | null {
+  if (breaks.length > 0 || effect === 'none' || (isGuess && effect === 'unseen')) return null
+  const [gap] = complete ? gaps : ['The forecast timed out.']
+  const note = [effect === 'resolves' ? '' : effectNotes[effect], caveat, gap].filter(Boolean).join(' ')
+  return { outcome: note === '' ? 'resolves' : 'unknown', note }
+}
+
+function rankOf({ weakens, outcome, action }: Fix): number {
+  if (weakens) return 3
+  if (action.type === 'edit') return 2
+  return outcome === 'resolves' ? 0 : 1
 }

@@ -3,13 +3,17 @@ import type { TimelineChange } from '#shared/ipc/index.ts'
 import { type LinkedObject, mainOwner } from '#shared/kinds/index.ts'
 import * as kube from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
-import { createdAt, findCreation, mapPage, type Page, readWrites, type Write } from './objects.ts'
+import { createdAt, describeUpdate, findCreation, isRoutineWrite, readWrites, type Write, withoutBookkeeping } from '#shared/changes/index.ts'
+import { digestRevision, type RevisionDigest } from './rollouts.ts'
+import { mapPage, type Page } from './objects.ts'
 
 export interface Fact extends TimelineChange {
   /** The key of the Helm release that the object belongs to. */
   readonly release?: string
   /** Set if the write can have started a rollout. */
   readonly trigger?: 'creation' | 'restart' | 'template' | undefined
+  /** Set for a rollout. Earlier rollouts are read too, to compare their templates. */
+  readonly digest?: RevisionDigest | undefined
   /** A size that was set through the scale subresource, which records no time. */
   readonly replicas?: number
   /** An event that says only that a Pod was stopped, or one that gives a routine reason for that. */
@@ -26,14 +30,8 @@ interface ReadOptions {
 }
 
 const { at, listAt, numberAt, textAt, timeAt } = kube
-const controlPlanePattern =
-  /^(kube-(apiserver|controller-manager|scheduler)|kubelet|k3s|.*cloud-controller-manager|clusterrole-aggregation-controller|api-priority-and-fairness-.*)$/
 /** Tools that people run. Their writes count even on objects that a controller owns. */
 const interactivePattern = /^(kubectl|gatehouse|k9s|oc$)/
-const routineFieldPattern =
-  /^status\b|^metadata\.annotations.*([/."]leader("|$)|heartbeat|last-?updated|renew-?time)/i
-const bookkeepingPattern = /^(status\b|metadata\.(finalizers|ownerReferences|.*last-applied-configuration))/
-
 /** Events that report a change which leaves no trace in metadata. Most others report status. */
 const eventChanges: Readonly<Record<string, Pick<Fact, 'type' | 'summary'>>> = {
   'Node RemovingNode': { type: 'deleted', summary: 'Removed from the cluster' },
@@ -45,7 +43,7 @@ const eventChanges: Readonly<Record<string, Pick<Fact, 'type' | 'summary'>>> = {
 
 export function readFacts(body: Uint8Array, options: ReadOptions): Page<Fact> {
   const read = options.info.group === '' && options.info.kind === 'Event' ? readEvent : readObject
-  const isKept = ({ time, replicas }: Fact): boolean => time >= options.from || replicas !== undefined
+  const isKept = ({ time, replicas, digest }: Fact): boolean => time >= options.from || digest !== undefined || replicas !== undefined
   return mapPage(body, object => read(object, options).filter(isKept))
 }
 
@@ -80,11 +78,7 @@ function readObject(item: kube.KubeObject, options: ReadOptions): readonly Fact[
 function readMetadata(item: kube.KubeObject, object: LinkedObject, options: ReadOptions): readonly Fact[] {
   const { kind, namespace, name } = object
   const isOwned = mainOwner(item) !== null
-  const isRoutine = ({ manager, fields }: Write): boolean =>
-    manager === options.controlPlane ||
-    controlPlanePattern.test(manager) ||
-    (kind === 'ConfigMap' && name === 'cluster-autoscaler-status') ||
-    (fields.length > 0 && fields.every(field => routineFieldPattern.test(field)))
+  const isRoutine = (write: Write): boolean => write.manager === options.controlPlane || (kind === 'ConfigMap' && name === 'cluster-autoscaler-status') || isRoutineWrite(write)
   const isListed = (write: Write): boolean =>
     interactivePattern.test(write.manager) || !(isOwned || isRoutine(write))
   const writes = readWrites(item)
@@ -109,7 +103,7 @@ function readMetadata(item: kube.KubeObject, object: LinkedObject, options: Read
   )
     add(0, 'updated', scaled, { replicas })
   for (const { manager, time, ...write } of writes.filter(other => other !== creation && isListed(other))) {
-    const fields = write.fields.filter(field => !bookkeepingPattern.test(field))
+    const fields = withoutBookkeeping(write.fields)
     const trigger = fields.some(field => field.startsWith('spec.template')) ? 'template' : undefined
     if (time === 0 && replicas !== null && fields.join() === 'spec.replicas')
       add(0, 'updated', scaled, { manager, replicas })
@@ -124,13 +118,6 @@ function readMetadata(item: kube.KubeObject, object: LinkedObject, options: Read
   return facts
 }
 
-function describeUpdate(fields: readonly string[]): string {
-  if (fields.join() === 'spec.unschedulable') return 'Cordoned'
-  if (fields.length <= 3) return `Updated ${fields.join(' or ')}`
-  const sections = new Set(fields.map(field => /^[\w-]*/.exec(field)?.[0]))
-  return `Updated some of ${fields.length} fields in ${[...sections].join(', ')}`
-}
-
 /** The creation of a ReplicaSet or ControllerRevision is a rollout of its owner. */
 function readRollout(item: kube.KubeObject, link: LinkedObject): readonly Fact[] {
   const [owner] = listAt(item, 'metadata', 'ownerReferences')
@@ -139,7 +126,7 @@ function readRollout(item: kube.KubeObject, link: LinkedObject): readonly Fact[]
   const images = containers.map(container => textAt(container, 'image')).join(', ')
   const summary = truncate(`Started a rollout with ${images || link.name}`, 300)
   const [time, object] = [createdAt(item), toLink(owner, link.namespace)]
-  return [{ time, object, type: 'updated', source: 'rollout', manager: '', summary, related: [link] }]
+  return [{ time, object, type: 'updated', source: 'rollout', manager: '', summary, related: [link], digest: digestRevision(item) }]
 }
 
 function readEvent(event: kube.KubeObject): readonly Fact[] {

@@ -16,7 +16,8 @@ import {
   saveVersion,
   writeIndex,
 } from './files.ts'
-import { createdAt, findCreation, mapPage, type Page, readWrites } from './objects.ts'
+import { createdAt, findCreation, readWrites } from '#shared/changes/index.ts'
+import { mapPage, type Page } from './objects.ts'
 
 export interface SavedObject {
   readonly key: string

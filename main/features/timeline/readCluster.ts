@@ -7,7 +7,8 @@ import type { ClusterTimeline } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { Fact } from './facts.ts'
 import { foldFacts } from './fold.ts'
-import { readWrites } from './objects.ts'
+import { readWrites } from '#shared/changes/index.ts'
+import { describeRollouts } from './rollouts.ts'
 import { type Cluster, listKind, readSystemNamespace } from './requests.ts'
 
 interface Query {
@@ -39,12 +40,14 @@ export async function readCluster({ api, runJob }: Cluster, query: Query): Promi
   const fail = (reason: string, name: string): void =>
     void getOrCreate(namesByReason, reason, () => []).push(name)
   const facts: Fact[] = []
+  const rollouts: Fact[] = []
   const read = async (info: ResourceInfo, namespace: string): Promise<void> => {
     const format = fullKindPattern.test(`${info.group}/${info.kind}`) ? 'objects' : 'metadata'
     const parse = (body: Uint8Array) => runJob('readFacts', body, { info, from: query.from, controlPlane })
     let count = 0
     for await (const page of listKind(api, { signal: query.signal, namespace, info, format, parse })) {
-      if (facts.push(...page.items) > maxFacts) {
+      rollouts.push(...page.items.filter(({ digest }) => digest))
+      if (facts.push(...page.items.filter(({ digest, time }) => !digest || time >= query.from)) > maxFacts) {
         facts.sort((a, b) => b.time - a.time).length = maxFacts
         namesByReason.set('There are too many. Select a namespace or a shorter time.', ['changes'])
       }
@@ -80,5 +83,5 @@ export async function readCluster({ api, runJob }: Cluster, query: Query): Promi
     incomplete.push('Objects have no managedFields. Export snapshots with --show-managed-fields.')
   // Lists finish in any order, which must not decide the order of changes within one second.
   facts.sort((a, b) => a.object.kind.localeCompare(b.object.kind))
-  return { changes: foldFacts(facts), incomplete }
+  return { changes: foldFacts(describeRollouts(facts, rollouts)), incomplete }
 }

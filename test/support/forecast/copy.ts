@@ -1,5 +1,6 @@
 /** One copy of the fixture. Each case has its own namespaces, nodes and API groups, so cases can run at once. */
 import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
+import type { Reference } from './case.ts'
 
 export interface Copy {
   readonly id: string
@@ -19,8 +20,13 @@ export function createCopy(slot: number, isSelfDependent = false): Copy {
   return { id, appNamespace: `${id}-shop`, systemNamespace: `${id}-system`, nodes, isSelfDependent }
 }
 
-export function belongsTo({ id, nodes }: Copy, { metadata }: KubeObject): boolean {
-  return (metadata.namespace ?? metadata.name).includes(id) || nodes.includes(metadata.name)
+export function belongsTo({ id, nodes }: Copy, { namespace, name }: Pick<Reference, 'namespace' | 'name'>): boolean {
+  return (namespace || name).includes(id) || nodes.includes(name)
+}
+
+/** Leaves out the objects of the other copies. */
+export function selectOwnObjects(objects: readonly KubeObject[], copies: readonly Copy[], own: Copy): readonly KubeObject[] {
+  return objects.filter(item => copies.every(copy => copy.id === own.id || !belongsTo(copy, item.metadata)))
 }
 
 /** False if a webhook or policy would match the requests of other copies. */

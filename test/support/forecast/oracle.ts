@@ -123,8 +123,17 @@ export async function checkControl(tenant: Tenant): Promise<void> {
   assert.deepEqual(await observeLater(tenant), [])
 }
 
-/** Returns null if the copy does not settle and no harm was seen. The copy cannot be used again. */
-export async function observeChange(tenant: Tenant, change: Change): Promise<readonly Harm[] | null> {
+/** Returns null if the copy does not settle and no harm was seen. The copy cannot be used for another change. */
+export function observeChange(tenant: Tenant, change: Change): Promise<readonly Harm[] | null> {
+  return observe(tenant, change, () => makeChange(tenant, change))
+}
+
+/** Like `observeChange`, for any write that follows the change, such as a fix. */
+export async function observe(
+  tenant: Tenant,
+  change: Change,
+  write: () => Promise<void>,
+): Promise<readonly Harm[] | null> {
   const harms: Harm[] = []
   const add = (when: Harm['when'], symptoms: readonly Symptom[]): void => {
     for (const symptom of symptoms.flatMap(item => withFailedAdmission(tenant, item)))
@@ -132,7 +141,7 @@ export async function observeChange(tenant: Tenant, change: Change): Promise<rea
         harms.push({ when, ...symptom })
   }
   try {
-    await makeChange(tenant, change)
+    await write()
     add('now', await observeNow(tenant, change))
     add('later', await observeLater(tenant))
     return harms

@@ -12,7 +12,7 @@ import type { TenantCluster } from './install.ts'
 
 /** Kinds that the cluster has in addition to those of the fixture. */
 const otherKinds = {
-  v1: ['Pod'],
+  v1: ['Pod', 'Event'],
   'apps/v1': ['ReplicaSet', 'ControllerRevision'],
   'discovery.k8s.io/v1': ['EndpointSlice'],
   'networking.k8s.io/v1': ['IngressClass'],
@@ -28,7 +28,8 @@ export async function readObjects({ api, tenants }: TenantCluster): Promise<read
     types.map(({ apiVersion, kind }) => [collectionPath(object(apiVersion, kind, '')), { apiVersion, kind }]),
   )
   const lists = await Promise.all(
-    [...byPath].map(async ([path, type]) => (await api.list(path)).map(item => ({ ...type, ...item }))),
+    // A change can delete a CRD, or break its conversion.
+    [...byPath].map(async ([path, type]) => (await api.list(path).catch(error => type.kind === 'Database' ? [] : Promise.reject(error))).map(item => ({ ...type, ...item }))),
   )
   return lists.flat()
 }

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { seededRandom } from '../random.ts'
 import type { Case } from './case.ts'
-import { belongsTo, createCopy } from './copy.ts'
+import { type Copy, createCopy, selectOwnObjects } from './copy.ts'
 import { drawChange } from './generator.ts'
 import { startTenants } from './install.ts'
 import { checkControl, observeChange } from './oracle.ts'
@@ -18,6 +18,7 @@ import {
   writeSnapshot,
 } from './recording.ts'
 import { type Forecast, type Result, summarize } from './score.ts'
+import type { Tenant } from './tenant.ts'
 
 /** @param flags The flags of `gatehouse plan` for the cluster or snapshot, and for the change. */
 export type Forecaster = (flags: readonly string[]) => Promise<Forecast>
@@ -41,6 +42,16 @@ export interface RunOptions extends BatchOptions {
 const forecastConcurrency = 2
 const selfDependentInterval = 4
 
+export function createCopies(start: number, count: number): readonly Copy[] {
+  return Array.from({ length: count }, (_, slot) => createCopy(slot, (start + slot) % selfDependentInterval === 0))
+}
+
+export async function drawCase(seed: number, index: number, tenant: Tenant): Promise<Omit<Case, 'harms'>> {
+  const id = `${seed}-${String(index).padStart(4, '0')}`
+  const random = seededRandom(createHash('sha256').update(id).digest().readInt32BE())
+  return { id, ...(await drawChange(random, tenant)) }
+}
+
 /** A batch has a new cluster, which is faster and more certain than undoing its changes. */
 export async function runBatch({
   seed,
@@ -49,9 +60,7 @@ export async function runBatch({
   forecaster,
   recordFolder,
 }: BatchOptions): Promise<readonly Result[]> {
-  const copies = Array.from({ length: batchSize + 1 }, (_, slot) =>
-    createCopy(slot, (start + slot) % selfDependentInterval === 0),
-  )
+  const copies = createCopies(start, batchSize + 1)
   const platform = await startTenants(copies)
   try {
     const { kubeconfig } = platform.cluster
@@ -61,17 +70,13 @@ export async function runBatch({
       [...platform.tenants.slice(0, batchSize).entries()],
       forecastConcurrency,
       async ([slot, tenant]) => {
-        const id = `${seed}-${String(start + slot).padStart(4, '0')}`
+        const { id, ...drawn } = await drawCase(seed, start + slot, tenant)
         const folder = join(recordFolder ?? dirname(kubeconfig), id)
-        const drawn = await drawChange(
-          seededRandom(createHash('sha256').update(id).digest().readInt32BE()),
-          tenant,
-        )
         await writeChange(folder, drawn.change)
         if (recordFolder)
           await writeSnapshot(
             folder,
-            objects.filter(item => copies.every(copy => copy.id === tenant.id || !belongsTo(copy, item))),
+            selectOwnObjects(objects, copies, tenant),
           )
         const forecast = await forecaster?.([
           '--kubeconfig',

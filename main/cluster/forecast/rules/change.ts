@@ -37,10 +37,17 @@ export function* forecastChange(
   input: ForecastInput,
   changes: readonly ObjectChange[],
 ): Steps<WithGaps<Forecast>> {
-  const context = new ForecastContext(input, changes)
-  const before = new ClusterSide(context)
-  const settlement = yield* settle(before, changes, { side: 'after', readsSecrets: true })
-  const { after } = settlement
+  return yield* compareSettlement(yield* settleChanges(input, changes))
+}
+
+export function settleChanges(input: ForecastInput, changes: readonly ObjectChange[]): Steps<Settlement> {
+  const before = new ClusterSide(new ForecastContext(input, changes))
+  return settle(before, changes, { side: 'after', readsSecrets: true })
+}
+
+export function* compareSettlement(settlement: Settlement): Steps<WithGaps<Forecast>> {
+  const { before, after } = settlement
+  const { context } = before
   const oldFailures = yield* before.findFailures()
   const failures = yield* after.findFailures()
   const links = yield* compareLinks(settlement)

@@ -13,6 +13,8 @@ export interface ForecastInput {
   readonly now: number
   /** The API server's minor version. */
   readonly minor: number
+  /** Leaves the keys of Secrets unchecked, for a forecast that the user did not ask for. */
+  readonly skipsSecrets?: boolean
 }
 
 /** A result, with what could not be checked apart from the read errors that the model reports. */

@@ -72,7 +72,7 @@ function describeBrokenLink({ kind }: GraphResource): Pick<Outcome, 'type' | 'st
 }
 
 /** The diagnosis stops at an object's first cause, which must not hide a new one. */
-function listLinkCauses(
+export function listLinkCauses(
   cluster: ClusterSide,
   diagnosis: Diagnosis,
   resource: GraphResource,

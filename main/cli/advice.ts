@@ -1,0 +1,57 @@
+/** The fixes and the preceding change of problems, as text and JSON. */
+
+import { mapConcurrent } from '#shared/async/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { Advice, ClusterProblem, Fix } from '#shared/ipc/index.ts'
+import { objectReference } from './objectReference.ts'
+import type { OpenedSource } from './session.ts'
+
+/** Each fix takes a forecast. */
+const maxAdvisedProblems = 50
+const concurrency = 8
+
+/** Leaves out the problems past the limit, and those whose objects could not be read. */
+export async function readAdvice({ engine, entry, signal }: OpenedSource, problems: readonly ClusterProblem[]): Promise<ReadonlyMap<ClusterProblem, Advice>> {
+  const results = new Map<ClusterProblem, Advice>()
+  await mapConcurrent(problems.slice(0, maxAdvisedProblems), concurrency, async problem => {
+    try {
+      results.set(problem, await engine.handlers['fixes.advise']({ context: entry.id, problem }, signal))
+    } catch (error) {
+      if (!isAppError(error) || signal.aborted) throw error
+    }
+  })
+  return results
+}
+
+export function adviceToJson(api: OpenedSource['api'], advice: Advice | undefined): object {
+  const { fixes = [], change = null, differences = [] } = advice ?? {}
+  return {
+    fixes: fixes.map(fix => fixToJson(api, fix)),
+    change: change && { object: objectReference(api, change.object), at: new Date(change.time).toISOString(), manager: change.manager, text: change.text },
+    differences,
+  }
+}
+
+function fixToJson(api: OpenedSource['api'], { title, command, outcome, note, weakens, action }: Fix): object {
+  const fields = { title, command, patches: [], outcome, note, weakens }
+  if (action.type === 'create') return { ...fields, needsInput: action.needsInput, manifest: action.manifest }
+  const { kind, ref } = action
+  const object = objectReference(api, { kind, namespace: ref.namespace, name: ref.name, ref })
+  return {
+    ...fields,
+    needsInput: action.type === 'edit',
+    ...(action.type === 'patch' && { patches: [{ object, type: 'json', patch: action.operations }] }),
+    ...(action.type === 'delete' && { deletes: object }),
+  }
+}
+
+export function formatAdvice({ fixes, change, differences }: Advice): readonly string[] {
+  return [
+    ...(change === null ? [] : [`Changed at ${new Date(change.time).toISOString().replace('.000', '')}: ${change.text}`]),
+    ...differences,
+    ...fixes.flatMap(({ title, command, note, weakens, action }, index) => [
+      `${index === 0 ? 'Fix' : 'Or'}${weakens ? ' (weakens protection)' : ''}: ${title}`,
+      ...[action.type === 'edit' ? '' : note || 'The forecast shows that this ends the problem.', command].filter(Boolean).map(line => `  ${line}`),
+    ]),
+  ]
+}

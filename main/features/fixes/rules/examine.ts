@@ -1,0 +1,81 @@
+import { idOfObject, toLink } from '#main/cluster/diagnosis/index.ts'
+import { type ClusterModel, secretKind } from '#main/cluster/model/index.ts'
+import { nameSelector } from '#main/cluster/watch/index.ts'
+import type { Advice, AdviceSubject } from '#shared/ipc/index.ts'
+import { type LinkedObject, mainOwner } from '#shared/kinds/index.ts'
+import { isEqual, itemsOf, type KubeObject } from '#shared/kube/index.ts'
+import { proposeAdmissionFixes } from './admission.ts'
+import { proposeCreations } from './creations.ts'
+import { proposeHigherLimits } from './limits.ts'
+import { proposeNodeFixes } from './nodes.ts'
+import { proposePortFixes } from './ports.ts'
+import { findPrecedingChange } from './precedingChange.ts'
+import { type FixContext, labelOf, listContainers, type Proposal, proposeEdit } from './proposal.ts'
+import { proposeReferenceFixes } from './references.ts'
+import { describeRegression, findRegressions, proposeRollback } from './rollback.ts'
+import { proposeSelectorFixes } from './selectors.ts'
+import { proposeUnblocking } from './unblocking.ts'
+
+interface Examination extends Omit<Advice, 'fixes'> {
+  /** The most direct first. */
+  readonly proposals: readonly Proposal[]
+}
+
+const maxObjects = 12
+const maxProposals = 8
+/** The causes that an edit of the responsible object can repair, if no better fix is known. */
+const editableCodes = new Set(['image', 'scheduling', 'selector', 'targetPort', 'servicePort', 'networkPolicy', 'churn'])
+
+export function examineProblem(model: ClusterModel, problem: AdviceSubject, now: number): Examination {
+  const links = new Map([problem.responsibleObject, ...problem.chain, ...problem.affected].map(item => [idOfObject(item), item]))
+  const found = [...links.values()].slice(0, maxObjects).flatMap(link => {
+    const object = readObject(model, link)
+    return object === undefined ? [] : { link, object }
+  })
+  const objects = found.map(({ object }) => object)
+  const responsible = readObject(model, problem.responsibleObject)
+  const workloads = objects.filter(object => listContainers(object).length > 0 && !hasFixedSpec(object))
+  const context: FixContext = { model, problem, now, objects, responsible, workloads }
+  const regressions = findRegressions(context)
+  const proposals = [
+    ...proposeReferenceFixes(context),
+    ...proposePortFixes(context),
+    ...regressions.flatMap(regression => proposeRollback(regression, context)),
+    ...proposeSelectorFixes(context),
+    ...proposeCreations(context),
+    ...proposeHigherLimits(context),
+    ...proposeNodeFixes(context),
+    ...proposeUnblocking(context),
+    ...proposeAdmissionFixes(context),
+  ].filter(({ change, needsInput }) => needsInput || !isEqual(change.before, change.after))
+  if (responsible && editableCodes.has(problem.code) && !hasFixedSpec(responsible))
+    proposals.push(proposeEdit(responsible, 'Edit', `Edit ${labelOf(responsible)}`))
+  const unique = proposals.filter((item, index) => proposals.findIndex(other => isEqual(other.change, item.change)) === index)
+  return {
+    proposals: unique.slice(0, maxProposals).map(withOwnerCaveat),
+    change: findPrecedingChange(found, regressions, problem.since),
+    differences: regressions.filter(({ isSuspect }) => isSuspect).map(describeRegression),
+  }
+}
+
+function hasFixedSpec({ kind }: KubeObject): boolean {
+  return kind === 'Pod' || kind === 'Job' || kind === 'ReplicaSet'
+}
+
+function readObject(model: ClusterModel, object: LinkedObject): KubeObject | undefined {
+  if (object.ref === null) return undefined
+  const link = toLink(model, object)
+  if (link.kind !== secretKind) return model.readObject(link)
+  const query = { namespace: link.namespace, fieldSelector: nameSelector(link.name), format: 'metadata' } as const
+  const [secret] = itemsOf(model.sources.readKind('', 'Secret', query))
+  return secret && { apiVersion: 'v1', kind: 'Secret', metadata: secret.metadata }
+}
+
+function withOwnerCaveat(proposal: Proposal): Proposal {
+  const { before, after } = proposal.change
+  if (before === null || after === null || before.metadata.deletionTimestamp) return proposal
+  const owner = mainOwner(before)
+  if (!owner?.isController) return proposal
+  const caveat = `${owner.kind.kind} ${owner.name} controls this object, and may revert the change.`
+  return { ...proposal, caveat: `${proposal.caveat ?? ''} ${caveat}`.trim() }
+}

@@ -1,0 +1,66 @@
+/** Raises a memory limit or a quota. */
+
+import { withValue } from '#shared/diff/index.ts'
+import { at, type Fields, fieldsOf, type KubeObject, numberAt, quantityToNumber, textAt } from '#shared/kube/index.ts'
+import { formatQuantity } from '#shared/quantity/quantity.ts'
+import { addResources, type ResourceList, toQuantity } from '#shared/quantity/resourceList.ts'
+import { type FixContext, labelOf, listContainers, mapMappings, type Proposal, toUpdate } from './proposal.ts'
+
+/** Source: k8s.io/apiserver, pkg/admission/plugin/resourcequota. */
+const exceededPattern = /exceeded quota: \S+, requested: (\S+), used: (\S+), limited:/
+const maxPods = 100
+/** The default `maxSurge` of a Deployment. */
+const surgeShare = 0.25
+
+export function proposeHigherLimits(context: FixContext): readonly Proposal[] {
+  const { problem, responsible, workloads } = context
+  if (problem.code === 'memory') return workloads.flatMap(workload => proposeMemory(workload, problem.container?.name))
+  return responsible?.kind === 'ResourceQuota' ? proposeQuota(context, responsible) : []
+}
+
+function proposeMemory(workload: KubeObject, name: string | undefined): readonly Proposal[] {
+  const container = listContainers(workload).find(item => at(item, 'name') === name)
+  const limit = textAt(container, 'resources', 'limits', 'memory')
+  const limits = parseResources(`memory=${limit}`)
+  const { memory } = formatResources(addResources(limits, limits))
+  if (memory === undefined) return []
+  const after = mapMappings(workload, mapping => mapping === container ? fieldsOf(withValue(mapping, ['resources', 'limits', 'memory'], memory)) : mapping)
+  const title = `Raise the memory limit of container ${name} in ${labelOf(workload)} from ${limit} to ${memory}`
+  return [{ label: 'Raise limit', title, change: toUpdate(workload, after) }]
+}
+
+/** Makes room for the missing Pods, and for one rolling update. */
+function proposeQuota({ problem, workloads }: FixContext, quota: KubeObject): readonly Proposal[] {
+  const [, requested, used] = exceededPattern.exec(problem.detail) ?? []
+  if (requested === undefined || used === undefined) return []
+  const desired = workloads.map(item => numberAt(item, 'spec', 'replicas') ?? numberAt(item, 'status', 'desiredNumberScheduled') ?? 1)
+  const existing = workloads.map(item => numberAt(item, 'status', 'replicas') ?? numberAt(item, 'status', 'currentNumberScheduled') ?? 0)
+  const missingCount = desired.reduce((sum, count, index) => sum + Math.max(0, count - (existing[index] ?? 0)), 0)
+  const podCount = missingCount + Math.ceil(surgeShare * Math.max(1, ...desired))
+  if (podCount > maxPods) return []
+  const values = formatResources(new Array<ResourceList>(podCount).fill(parseResources(requested)).reduce(addResources, parseResources(used)))
+  const hard = fieldsOf(at(quota, 'spec', 'hard'))
+  // The error can be older than the quota's current limits.
+  const raised = Object.entries(values).filter(([name, value]) => (quantityToNumber(String(value)) ?? 0) > (quantityToNumber(String(hard[name])) ?? Infinity))
+  return [
+    {
+      label: 'Raise quota',
+      title: `Raise ${labelOf(quota)} to ${raised.map(pair => pair.join('=')).join(', ')}`,
+      change: toUpdate(quota, withValue(quota, ['spec', 'hard'], { ...hard, ...Object.fromEntries(raised) })),
+    },
+  ]
+}
+
+/** Reads a list such as `cpu=1,memory=2Gi`. */
+function parseResources(text: string): ResourceList {
+  const pairs = text.split(',').flatMap(pair => {
+    const [name = '', value] = pair.split('=')
+    const quantity = toQuantity(value)
+    return quantity === null ? [] : [[name, quantity] as const]
+  })
+  return new Map(pairs)
+}
+
+function formatResources(resources: ResourceList): Fields {
+  return Object.fromEntries([...resources].map(([name, quantity]) => [name, formatQuantity(quantity)]))
+}
