@@ -11,7 +11,10 @@ const maxAdvisedProblems = 50
 const concurrency = 8
 
 /** Leaves out the problems past the limit, and those whose objects could not be read. */
-export async function readAdvice({ engine, entry, signal }: OpenedSource, problems: readonly ClusterProblem[]): Promise<ReadonlyMap<ClusterProblem, Advice>> {
+export async function readAdvice(
+  { engine, entry, signal }: OpenedSource,
+  problems: readonly ClusterProblem[],
+): Promise<ReadonlyMap<ClusterProblem, Advice>> {
   const results = new Map<ClusterProblem, Advice>()
   await mapConcurrent(problems.slice(0, maxAdvisedProblems), concurrency, async problem => {
     try {
@@ -27,12 +30,20 @@ export function adviceToJson(api: OpenedSource['api'], advice: Advice | undefine
   const { fixes = [], change = null, differences = [] } = advice ?? {}
   return {
     fixes: fixes.map(fix => fixToJson(api, fix)),
-    change: change && { object: objectReference(api, change.object), at: new Date(change.time).toISOString(), manager: change.manager, text: change.text },
+    change: change && {
+      object: objectReference(api, change.object),
+      at: new Date(change.time).toISOString(),
+      manager: change.manager,
+      text: change.text,
+    },
     differences,
   }
 }
 
-function fixToJson(api: OpenedSource['api'], { title, command, outcome, note, weakens, action }: Fix): object {
+function fixToJson(
+  api: OpenedSource['api'],
+  { title, command, outcome, note, weakens, action }: Fix,
+): object {
   const fields = { title, command, patches: [], outcome, note, weakens }
   if (action.type === 'create') return { ...fields, needsInput: action.needsInput, manifest: action.manifest }
   const { kind, ref } = action
@@ -47,11 +58,15 @@ function fixToJson(api: OpenedSource['api'], { title, command, outcome, note, we
 
 export function formatAdvice({ fixes, change, differences }: Advice): readonly string[] {
   return [
-    ...(change === null ? [] : [`Changed at ${new Date(change.time).toISOString().replace('.000', '')}: ${change.text}`]),
+    ...(change === null
+      ? []
+      : [`Changed at ${new Date(change.time).toISOString().replace('.000', '')}: ${change.text}`]),
     ...differences,
     ...fixes.flatMap(({ title, command, note, weakens, action }, index) => [
       `${index === 0 ? 'Fix' : 'Or'}${weakens ? ' (weakens protection)' : ''}: ${title}`,
-      ...[action.type === 'edit' ? '' : note || 'The forecast shows that this ends the problem.', command].filter(Boolean).map(line => `  ${line}`),
+      ...[action.type === 'edit' ? '' : note || 'The forecast shows that this ends the problem.', command]
+        .filter(Boolean)
+        .map(line => `  ${line}`),
     ]),
   ]
 }

@@ -5,6 +5,7 @@ import { findMissingNamespaces } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import {
+  type Advice,
   type Break,
   type ClusterProblem,
   type ClusterProblems,
@@ -14,6 +15,7 @@ import {
 } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { adviceToJson, formatAdvice, readAdvice } from './advice.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { printIncomplete } from './incomplete.ts'
@@ -31,7 +33,7 @@ interface ProblemsOptions extends SourceOptions {
 
 export function addProblems(program: Command): void {
   addSourceCommand(program, 'problems')
-    .description('list what is broken, what it blocks, and why')
+    .description('list what is broken, what it blocks, why, and how to fix it')
     .option('-n, --namespace <namespace>', 'only problems that affect this namespace (default: all)')
     .addOption(testWebhooksOption())
     .addOption(outputOption('text', 'json'))
@@ -96,11 +98,14 @@ async function readRisks(source: OpenedSource): Promise<Pick<Risks, 'risks' | 'g
   }
 }
 
-function formatRisks(risks: readonly Break[], [gap, ...otherGaps]: readonly string[]): readonly string[] {
+function formatRisks(
+  risks: readonly (readonly string[])[],
+  [gap, ...otherGaps]: readonly string[],
+): readonly string[] {
   const heading = `${pluralize(risks.length, 'risk')} at the next Pod replacement, deploy or outage`
   const suffix = otherGaps.length > 0 ? ` (and ${pluralize(otherGaps.length, 'more reason')})` : ''
   return [
-    ...(risks.length === 0 ? [] : ['', heading, ...risks.flatMap(formatClusterProblem)]),
+    ...(risks.length === 0 ? [] : ['', heading, ...risks.flat()]),
     ...(gap === undefined ? [] : ['', `Some risks were not checked. ${gap}${suffix}`]),
   ]
 }
@@ -130,7 +135,14 @@ async function printProblems(
     namespace && (source.entry.origin !== 'snapshot' || incomplete.length === 0) ? [namespace] : []
   const [missing] = await findMissingNamespaces(source.api, names, source.signal)
   if (missing) throw new UsageError(`Namespace not found: “${missing}”. Check the spelling.`)
-  const items = problems.map(problem => problemToJson(source.api, problem))
+  const advice = await readAdvice(source, [...problems, ...risks])
+  const fixesOmitted = problems.length + risks.length - advice.size
+  const format = (problem: ClusterProblem): readonly string[] =>
+    formatWithAdvice(problem, advice.get(problem))
+  const items = problems.map(problem => ({
+    ...problemToJson(source.api, problem),
+    ...adviceToJson(source.api, advice.get(problem)),
+  }))
   const podAccess = namespace ? null : await findPodAccess(source, result)
   const emptySummary = podAccess?.checked.length === 0 ? 'No namespace was checked' : 'No problems found'
   const summary = `${problems.length === 0 ? emptySummary : pluralize(problems.length, 'problem')}${incomplete.length > 0 ? ' (incomplete)' : ''}`
@@ -141,16 +153,24 @@ async function printProblems(
             version: 1,
             problems: items,
             incomplete,
-            risks: risks.map(risk => breakToJson(source.api, risk)),
+            risks: risks.map(risk => ({
+              ...breakToJson(source.api, risk),
+              ...adviceToJson(source.api, advice.get(risk)),
+            })),
             risksIncomplete: forecast.gaps,
+            fixesOmitted,
           },
           null,
           2,
         )
-      : [summary, ...problems.flatMap(formatClusterProblem), ...formatRisks(risks, forecast.gaps)]
+      : [summary, ...problems.flatMap(format), ...formatRisks(risks.map(format), forecast.gaps)]
           .map(oneLine)
           .join('\n'),
   )
+  if (fixesOmitted > 0)
+    console.error(
+      `note: Did not look for fixes for ${pluralize(fixesOmitted, 'problem')}. Pass -n to narrow the list.`,
+    )
   // A developer should not be told to ask for the Secrets of the whole cluster.
   printIncomplete(
     podAccess?.checked.length
@@ -189,6 +209,16 @@ export function breakToJson(api: OpenedSource['api'], item: Break): object {
 
 function toTimestamp(ms: number): string | null {
   return ms === 0 ? null : new Date(ms).toISOString()
+}
+
+function formatWithAdvice(problem: ClusterProblem, advice: Advice | undefined): readonly string[] {
+  if (advice === undefined) return formatClusterProblem(problem)
+  // The general advice of a finding can be to turn the check off, which must not come before a repair.
+  const hasRepair = advice.fixes.some(({ weakens, action }) => !weakens && action.type !== 'edit')
+  return [
+    ...formatClusterProblem(hasRepair ? { ...problem, suggestedFix: '' } : problem),
+    ...formatAdvice(advice).flatMap(line => indentLines(line)),
+  ]
 }
 
 export function formatClusterProblem(problem: ClusterProblem): readonly string[] {

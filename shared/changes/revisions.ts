@@ -1,5 +1,15 @@
 import { kindOf, ownersOf, podTemplatePath, revisionTemplate } from '#shared/kinds/index.ts'
-import { at, type Fields, isEqual, isMapping, type KubeObject, listAt, numberAt, stringMapAt, textAt } from '#shared/kube/index.ts'
+import {
+  at,
+  type Fields,
+  isEqual,
+  isMapping,
+  type KubeObject,
+  listAt,
+  numberAt,
+  stringMapAt,
+  textAt,
+} from '#shared/kube/index.ts'
 
 export interface WorkloadRevision {
   readonly revision: number
@@ -17,14 +27,16 @@ export const changeCauseAnnotation = 'kubernetes.io/change-cause'
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
 /** The workload's revisions among these ReplicaSets or ControllerRevisions, newest first. */
-export function readRevisions(workload: KubeObject, items: readonly KubeObject[]): readonly WorkloadRevision[] {
+export function readRevisions(
+  workload: KubeObject,
+  items: readonly KubeObject[],
+): readonly WorkloadRevision[] {
   const owned = items.filter(object => isOwnedBy(object, workload))
   const revisions = owned.flatMap(object => parseRevision(object, workload))
   revisions.sort((a, b) => b.revision - a.revision)
   // Defaults from another server version can prevent an exact template match. In that case, the newest
   // revision is current once the controller has observed the generation.
-  const isObserved =
-    numberAt(workload, 'status', 'observedGeneration') === workload.metadata.generation
+  const isObserved = numberAt(workload, 'status', 'observedGeneration') === workload.metadata.generation
   if (!isObserved || revisions.some(({ isCurrent }) => isCurrent)) return revisions
   return revisions.map((revision, index) => ({ ...revision, isCurrent: index === 0 }))
 }

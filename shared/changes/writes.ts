@@ -39,10 +39,12 @@ export function describeUpdate(fields: readonly string[]): string {
   return `Updated some of ${fields.length} fields in ${[...sections].join(', ')}`
 }
 
-
 /** Whether the write is the control plane's own work, or a heartbeat. */
 export function isRoutineWrite({ manager, fields }: Write): boolean {
-  return controlPlanePattern.test(manager) || (fields.length > 0 && fields.every(field => routineFieldPattern.test(field)))
+  return (
+    controlPlanePattern.test(manager) ||
+    (fields.length > 0 && fields.every(field => routineFieldPattern.test(field)))
+  )
 }
 
 export function withoutBookkeeping(fields: readonly string[]): readonly string[] {

@@ -70,6 +70,7 @@ const adviceSubjectSchema = z.object({
   /** Read only for the errors of the API server that it quotes. */
   detail: z.string(),
   since: z.number(),
+  finding: z.string(),
   container: z.object({ name: z.string() }).optional(),
   responsibleObject: linkedObjectSchema,
   chain: z.array(linkedObjectSchema).readonly(),

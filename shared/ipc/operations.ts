@@ -182,8 +182,9 @@ export const operations = {
     }),
   ),
   /** Lists the revisions available for rollback, newest first. */
-  'operations.revisions': method<readonly WorkloadRevision[]
-  >()(z.strictObject({ context: contextId, ref: objectRef })),
+  'operations.revisions': method<readonly WorkloadRevision[]>()(
+    z.strictObject({ context: contextId, ref: objectRef }),
+  ),
   'operations.stuck': method<StuckDeletion | null>()(z.strictObject({ context: contextId, ref: objectRef })),
   'operations.deletionPreview': method<DeletionPreview>()(
     z.strictObject({

@@ -19,19 +19,26 @@ export function nearestName(input: string, names: Iterable<string>): string | nu
  * written to a cluster: `db-1` and `db-2`, or `api-ro` and `api-rw`, are different things.
  */
 export function findIntendedName(input: string, names: Iterable<string>): string | null {
-  const [match = null, other] = [...new Set(names)].filter(name => name !== input && isMisspelling(input, name))
+  const [match = null, other] = [...new Set(names)].filter(
+    name => name !== input && isMisspelling(input, name),
+  )
   return other === undefined ? match : null
 }
 
 function isMisspelling(input: string, name: string): boolean {
   const digitsOf = (text: string): string => text.replace(/\D/g, '')
   const wordsOf = (text: string): readonly string[] => text.toLowerCase().split(/[-_./]+/)
-  const squeeze = (text: string): string => wordsOf(text).join('').replace(/(\D)\1+/g, '$1')
+  const squeeze = (text: string): string =>
+    wordsOf(text)
+      .join('')
+      .replace(/(\D)\1+/g, '$1')
   if (digitsOf(input) !== digitsOf(name)) return false
   if (squeeze(input) === squeeze(name)) return true
   const typed = wordsOf(input)
   const intended = wordsOf(name)
-  const [pair, otherPair] = typed.flatMap((word, index) => (word === intended[index] ? [] : { word, other: intended[index] ?? '' }))
+  const [pair, otherPair] = typed.flatMap((word, index) =>
+    word === intended[index] ? [] : { word, other: intended[index] ?? '' },
+  )
   if (typed.length !== intended.length || pair === undefined || otherPair !== undefined) return false
   const { word, other } = pair
   const distance = editDistance(word, other)

@@ -3,7 +3,14 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { describeChange, describeHarm } from '../support/forecast/case.ts'
 import { readCases, snapshotPath } from '../support/forecast/recording.ts'
-import { isInChain, isRestored, listNewHarms, type Repair, readProblems, runRepairs } from '../support/forecast/repair.ts'
+import {
+  isInChain,
+  isRestored,
+  listNewHarms,
+  type Repair,
+  readProblems,
+  runRepairs,
+} from '../support/forecast/repair.ts'
 import { stopIdleHosts } from '../support/reusedProcess.ts'
 
 const { values } = parseArgs({
@@ -33,7 +40,10 @@ function add(repair: Repair): void {
       `  ${code}: ${title} (${chain.map(({ kind, name }) => `${kind}/${name}`).join(', ')})`,
       ...fixes.map(fix => `    fix (${fix.needsInput ? 'needs input' : fix.outcome}): ${fix.title}`),
     ]),
-    ...attempts.map(({ fix, rejection, harms: left }) => `  applied: ${fix.title} → ${rejection ?? left?.map(describeHarm).join(', ')}`),
+    ...attempts.map(
+      ({ fix, rejection, harms: left }) =>
+        `  applied: ${fix.title} → ${rejection ?? left?.map(describeHarm).join(', ')}`,
+    ),
   ]
   repairs.push(repair)
   process.stdout.write(`${lines.join('\n')}\n`)
@@ -42,7 +52,9 @@ function add(repair: Repair): void {
 function printShare(id: string, matches: (repair: Repair) => boolean, bound = ''): void {
   const count = repairs.filter(matches).length
   const percent = ((100 * count) / repairs.length).toFixed(1)
-  process.stdout.write(`figure fixes.${id} ${percent} %${bound && ` must ${bound}`} (${count} of ${repairs.length})\n`)
+  process.stdout.write(
+    `figure fixes.${id} ${percent} %${bound && ` must ${bound}`} (${count} of ${repairs.length})\n`,
+  )
 }
 
 if (values.replay) {
@@ -53,12 +65,20 @@ if (values.replay) {
   }
 } else {
   const batchSize = Number(values.batch)
-  const options = { seed: Number(values.seed), batchSize, recordFolder: values.record, prefersLast: values.last }
+  const options = {
+    seed: Number(values.seed),
+    batchSize,
+    recordFolder: values.record,
+    prefersLast: values.last,
+  }
   for (let start = Number(values.start); repairs.length < Number(values.harmful); start += batchSize)
     for (const repair of await runRepairs({ ...options, start })) add(repair)
   printShare('restored', repair => isRestored(repair) && repair.attempts.length === 1, '>=50')
   printShare('restored-in-two', isRestored)
-  printShare('restored-by-weakening', repair => isRestored(repair) && repair.attempts.some(({ fix }) => fix.weakens))
+  printShare(
+    'restored-by-weakening',
+    repair => isRestored(repair) && repair.attempts.some(({ fix }) => fix.weakens),
+  )
   printShare('new-harm', repair => listNewHarms(repair).length > 0, '0')
 }
 printShare('in-chain', isInChain, '>=95')

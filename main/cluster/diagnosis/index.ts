@@ -16,9 +16,11 @@ export {
   toUnlinkedObject,
   worstOf,
 } from './rules/causes.ts'
+export { completeChain } from './rules/chains.ts'
 export { explainCreateFailure } from './rules/creationCauses.ts'
 export { Diagnosis, type DiagnosisInputs } from './rules/diagnosis.ts'
 export { findMutations } from './rules/mutations.ts'
+export { findNearMiss } from './rules/nearMiss.ts'
 export { builtInFinalizers, isOperatorOf, operatorPattern } from './rules/operators.ts'
 export { explainMissingKey, workloadOf } from './rules/podCauses.ts'
 export { explainBackendPort } from './rules/portCauses.ts'
@@ -27,4 +29,3 @@ export { extensionGroupPattern, getRequiredLinks } from './rules/requiredLinks.t
 export { explainService } from './rules/rootCauses.ts'
 export { explainUnscheduled } from './rules/schedulingCauses.ts'
 export { type DiagnosisDependencies, type DiagnosisQuery, watchDiagnosis } from './watchDiagnosis.ts'
-export { findNearMiss } from './rules/nearMiss.ts'

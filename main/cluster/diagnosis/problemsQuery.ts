@@ -10,11 +10,12 @@ import {
 } from '#main/cluster/model/index.ts'
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import { once } from '#shared/async/index.ts'
+import { mapSteps, once } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { completeChain } from './rules/chains.ts'
 import { listProblems } from './rules/problems.ts'
 import type { DiagnosisQuery } from './watchDiagnosis.ts'
 
@@ -57,14 +58,18 @@ export function createProblemsQuery(
     async compute(diagnosis) {
       const isPaused = diagnosis.model.scope === null
       const { reports } = diagnosis.evidence
+      const { problems, total } = await backgroundSlicer.run(
+        listProblems(diagnosis, isPaused ? [] : diagnosis.candidates, listAll),
+      )
       return {
         ...combineLoadStatus([
           ...reports,
           { unreadable: isPaused ? pausedNotice : noteAbsentStatuses(diagnosis.candidates) },
         ]),
-        ...(await backgroundSlicer.run(
-          listProblems(diagnosis, isPaused ? [] : diagnosis.candidates, listAll),
-        )),
+        problems: await backgroundSlicer.run(
+          mapSteps(problems, problem => completeChain(diagnosis.model, problem)),
+        ),
+        total,
         riskCount: reports.reduce((sum, { riskCount = 0 }) => sum + riskCount, 0),
         isPaused,
       }

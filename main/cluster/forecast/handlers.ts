@@ -85,11 +85,16 @@ interface FixQuery {
 }
 
 /** What one write does to a problem. Sends no dry runs. */
-export function checkFix(deps: ForecastDependencies, { context, problem, change }: FixQuery, signal: AbortSignal): Promise<FixForecast & ForecastStatus> {
-  const initial: FixForecast = { effect: 'unseen', breaks: [] }
+export function checkFix(
+  deps: ForecastDependencies,
+  { context, problem, change }: FixQuery,
+  signal: AbortSignal,
+): Promise<FixForecast & ForecastStatus> {
+  const initial: FixForecast = { effect: 'unseen', obstacle: '', breaks: [] }
   const options = { context, initial, overlay: new Overlay([change]) }
   return waitForSettled(
-    notify => watchForecast(deps, { ...options, notify, compute: input => forecastFix(input, change, problem) }),
+    notify =>
+      watchForecast(deps, { ...options, notify, compute: input => forecastFix(input, change, problem) }),
     ({ complete }) => complete,
     signal,
   )

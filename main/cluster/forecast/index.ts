@@ -1,7 +1,7 @@
 /** Predicts what a change or an outage breaks, by running the diagnosis on the cluster as it would be. */
 
 export type { AdmissionSession, OpenAdmissionSession } from './admissionSession.ts'
-export { createForecastHandlers, checkFix, forecastDrains, watchChangeForecast } from './handlers.ts'
+export { checkFix, createForecastHandlers, forecastDrains, watchChangeForecast } from './handlers.ts'
 export type {
   AdmissionAnswer,
   AdmissionQuestion,
@@ -12,6 +12,6 @@ export type {
   Side,
 } from './rules/admission.ts'
 export { matchesEvictions } from './rules/drainWebhooks.ts'
-export type { ForecastDependencies } from './watchForecast.ts'
 export type { FixForecast } from './rules/fix.ts'
 export { dataOf } from './rules/references.ts'
+export type { ForecastDependencies } from './watchForecast.ts'

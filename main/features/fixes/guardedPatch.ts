@@ -11,7 +11,11 @@ export function createGuardedPatch(before: KubeObject, after: KubeObject): reado
   return [...tests.values(), ...operations.filter(({ op }) => op !== 'test')]
 }
 
-function* listOperations(before: unknown, after: unknown, path: readonly (string | number)[]): Generator<FixOperation> {
+function* listOperations(
+  before: unknown,
+  after: unknown,
+  path: readonly (string | number)[],
+): Generator<FixOperation> {
   if (isEqual(before, after)) return
   if (isMapping(before) && isMapping(after)) {
     const identity = typeof path.at(-1) === 'number' && identityFields.find(field => field in before)

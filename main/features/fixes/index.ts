@@ -18,7 +18,6 @@ type Verdict = Pick<Fix, 'outcome' | 'note'>
 const effectNotes = {
   unseen: 'The forecast cannot predict whether this ends the problem.',
   partial: 'This may not be enough for all the affected objects.',
-  stuckPod: 'The failing Pod keeps its old template. Delete it afterward.',
 } as const
 const inputVerdict: Verdict = { outcome: 'unknown', note: 'The result depends on the values that you enter.' }
 
@@ -27,13 +26,17 @@ export function createFixHandlers(deps: FixDependencies): HandlersOf<'fixes'> {
     'fixes.advise': async ({ context, problem }, signal) => {
       const api = deps.contexts.get(context)
       const now = deps.getSnapshotTime(context) ?? deps.clock.now()
-      const { value } = await readModel({ ...deps, api, signal }, model => examineProblem(model, problem, now))
+      const { value } = await readModel({ ...deps, api, signal }, model =>
+        examineProblem(model, problem, now),
+      )
       const { proposals, ...evidence } = value
       const check = async (proposal: Proposal): Promise<readonly Fix[]> => {
         const { label, title, change, weakens = false } = proposal
         const action = toAction(api, proposal)
         if (action === null) return []
-        const verdict = proposal.needsInput ? inputVerdict : judge(proposal, await checkFix(deps, { context, problem, change }, signal))
+        const verdict = proposal.needsInput
+          ? inputVerdict
+          : judge(proposal, await checkFix(deps, { context, problem, change }, signal))
         if (verdict === null) return []
         const command = formatFixCommand(action, proposal, deps.getCommandTarget(context))
         return [{ label, title, action, command, weakens, ...verdict }]
@@ -46,10 +49,16 @@ export function createFixHandlers(deps: FixDependencies): HandlersOf<'fixes'> {
 }
 
 /** Returns null for a fix that must not be offered. */
-function judge({ isGuess, caveat }: Proposal, { effect, breaks, gaps, complete }: FixForecast & ForecastStatus): Verdict | null {
+function judge(
+  { isGuess, caveat }: Proposal,
+  { effect, obstacle, breaks, gaps, complete }: FixForecast & ForecastStatus,
+): Verdict | null {
   if (breaks.length > 0 || effect === 'none' || (isGuess && effect === 'unseen')) return null
   const [gap] = complete ? gaps : ['The forecast timed out.']
-  const note = [effect === 'resolves' ? '' : effectNotes[effect], caveat, gap].filter(Boolean).join(' ')
+  const doubt = effect === 'resolves' ? '' : effectNotes[effect]
+  const note = [obstacle ? `This alone is not enough. ${obstacle}` : doubt, caveat, gap]
+    .filter(Boolean)
+    .join(' ')
   return { outcome: note === '' ? 'resolves' : 'unknown', note }
 }
 

@@ -20,5 +20,8 @@ export async function listRevisions(
     labelSelector: printLabelSelector(selectorAt(target.object, 'spec', 'selector') ?? []),
   })
   if (listError !== null) throw operationError('Unreadable', `Cannot list revisions. ${listError}`)
-  return readRevisions(target.object, items.map(({ object }) => object))
+  return readRevisions(
+    target.object,
+    items.map(({ object }) => object),
+  )
 }

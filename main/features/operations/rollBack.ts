@@ -1,12 +1,12 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
+import { changeCauseAnnotation, type WorkloadRevision } from '#shared/changes/index.ts'
 import { kindOf, podTemplatePath } from '#shared/kinds/index.ts'
 import { at, stringMapAt } from '#shared/kube/index.ts'
 import { type JsonPatchOperation, replaceIfUnchanged } from './patches.ts'
 import { createConsequence, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { listRevisions } from './revisions.ts'
-import { changeCauseAnnotation, type WorkloadRevision } from '#shared/changes/index.ts'
 import { restartConsequences } from './rollouts.ts'
 import { operationError, refsOf, type Target } from './targets.ts'
 

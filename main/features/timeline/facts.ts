@@ -1,11 +1,20 @@
 /** Reduces listed objects to the facts that `foldFacts` combines into changes. */
+
+import {
+  createdAt,
+  describeUpdate,
+  findCreation,
+  isRoutineWrite,
+  readWrites,
+  type Write,
+  withoutBookkeeping,
+} from '#shared/changes/index.ts'
 import type { TimelineChange } from '#shared/ipc/index.ts'
 import { type LinkedObject, mainOwner } from '#shared/kinds/index.ts'
 import * as kube from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
-import { createdAt, describeUpdate, findCreation, isRoutineWrite, readWrites, type Write, withoutBookkeeping } from '#shared/changes/index.ts'
-import { digestRevision, type RevisionDigest } from './rollouts.ts'
 import { mapPage, type Page } from './objects.ts'
+import { digestRevision, type RevisionDigest } from './rollouts.ts'
 
 export interface Fact extends TimelineChange {
   /** The key of the Helm release that the object belongs to. */
@@ -43,7 +52,8 @@ const eventChanges: Readonly<Record<string, Pick<Fact, 'type' | 'summary'>>> = {
 
 export function readFacts(body: Uint8Array, options: ReadOptions): Page<Fact> {
   const read = options.info.group === '' && options.info.kind === 'Event' ? readEvent : readObject
-  const isKept = ({ time, replicas, digest }: Fact): boolean => time >= options.from || digest !== undefined || replicas !== undefined
+  const isKept = ({ time, replicas, digest }: Fact): boolean =>
+    time >= options.from || digest !== undefined || replicas !== undefined
   return mapPage(body, object => read(object, options).filter(isKept))
 }
 
@@ -78,7 +88,10 @@ function readObject(item: kube.KubeObject, options: ReadOptions): readonly Fact[
 function readMetadata(item: kube.KubeObject, object: LinkedObject, options: ReadOptions): readonly Fact[] {
   const { kind, namespace, name } = object
   const isOwned = mainOwner(item) !== null
-  const isRoutine = (write: Write): boolean => write.manager === options.controlPlane || (kind === 'ConfigMap' && name === 'cluster-autoscaler-status') || isRoutineWrite(write)
+  const isRoutine = (write: Write): boolean =>
+    write.manager === options.controlPlane ||
+    (kind === 'ConfigMap' && name === 'cluster-autoscaler-status') ||
+    isRoutineWrite(write)
   const isListed = (write: Write): boolean =>
     interactivePattern.test(write.manager) || !(isOwned || isRoutine(write))
   const writes = readWrites(item)
@@ -126,7 +139,18 @@ function readRollout(item: kube.KubeObject, link: LinkedObject): readonly Fact[]
   const images = containers.map(container => textAt(container, 'image')).join(', ')
   const summary = truncate(`Started a rollout with ${images || link.name}`, 300)
   const [time, object] = [createdAt(item), toLink(owner, link.namespace)]
-  return [{ time, object, type: 'updated', source: 'rollout', manager: '', summary, related: [link], digest: digestRevision(item) }]
+  return [
+    {
+      time,
+      object,
+      type: 'updated',
+      source: 'rollout',
+      manager: '',
+      summary,
+      related: [link],
+      digest: digestRevision(item),
+    },
+  ]
 }
 
 function readEvent(event: kube.KubeObject): readonly Fact[] {

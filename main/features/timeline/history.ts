@@ -2,6 +2,8 @@
  * Compares what was read from the cluster with the index. The index holds both the changes and the state that
  * they lead to, so instances share it without locks: a change whose update is overwritten is found again.
  */
+
+import { createdAt, findCreation, readWrites } from '#shared/changes/index.ts'
 import type { TimeSpan } from '#shared/ipc/index.ts'
 import { apiVersionOf, identityOf, type ResourceInfo, tryParseJsonExact } from '#shared/kube/index.ts'
 import { notSavedText } from '#shared/secrets/index.ts'
@@ -16,7 +18,6 @@ import {
   saveVersion,
   writeIndex,
 } from './files.ts'
-import { createdAt, findCreation, readWrites } from '#shared/changes/index.ts'
 import { mapPage, type Page } from './objects.ts'
 
 export interface SavedObject {

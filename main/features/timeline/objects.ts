@@ -1,11 +1,6 @@
 import { appError } from '#shared/errors/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import {
-  type KubeObject,
-  objectsAt,
-  textAt,
-  tryParseJsonExact,
-} from '#shared/kube/index.ts'
+import { type KubeObject, objectsAt, textAt, tryParseJsonExact } from '#shared/kube/index.ts'
 
 export interface Page<Item> {
   readonly items: readonly Item[]
@@ -23,4 +18,3 @@ export function mapPage<Item>(body: Uint8Array, map: (object: KubeObject) => rea
   const items = objects.flatMap(object => map(object as unknown as KubeObject))
   return { items, count: objects.length, continue: textAt(list, 'metadata', 'continue') }
 }
-

@@ -2,14 +2,14 @@
 import { findAccessibleNamespaces } from '#main/cluster/api/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { getOrCreate, mapConcurrent, once } from '#shared/async/index.ts'
+import { readWrites } from '#shared/changes/index.ts'
 import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterTimeline } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { Fact } from './facts.ts'
 import { foldFacts } from './fold.ts'
-import { readWrites } from '#shared/changes/index.ts'
-import { describeRollouts } from './rollouts.ts'
 import { type Cluster, listKind, readSystemNamespace } from './requests.ts'
+import { describeRollouts } from './rollouts.ts'
 
 interface Query {
   readonly from: number

@@ -20,12 +20,19 @@ export function createCopy(slot: number, isSelfDependent = false): Copy {
   return { id, appNamespace: `${id}-shop`, systemNamespace: `${id}-system`, nodes, isSelfDependent }
 }
 
-export function belongsTo({ id, nodes }: Copy, { namespace, name }: Pick<Reference, 'namespace' | 'name'>): boolean {
+export function belongsTo(
+  { id, nodes }: Copy,
+  { namespace, name }: Pick<Reference, 'namespace' | 'name'>,
+): boolean {
   return (namespace || name).includes(id) || nodes.includes(name)
 }
 
 /** Leaves out the objects of the other copies. */
-export function selectOwnObjects(objects: readonly KubeObject[], copies: readonly Copy[], own: Copy): readonly KubeObject[] {
+export function selectOwnObjects(
+  objects: readonly KubeObject[],
+  copies: readonly Copy[],
+  own: Copy,
+): readonly KubeObject[] {
   return objects.filter(item => copies.every(copy => copy.id === own.id || !belongsTo(copy, item.metadata)))
 }
 

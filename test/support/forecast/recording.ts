@@ -29,7 +29,11 @@ export async function readObjects({ api, tenants }: TenantCluster): Promise<read
   )
   const lists = await Promise.all(
     // A change can delete a CRD, or break its conversion.
-    [...byPath].map(async ([path, type]) => (await api.list(path).catch(error => type.kind === 'Database' ? [] : Promise.reject(error))).map(item => ({ ...type, ...item }))),
+    [...byPath].map(async ([path, type]) =>
+      (await api.list(path).catch(error => (type.kind === 'Database' ? [] : Promise.reject(error)))).map(
+        item => ({ ...type, ...item }),
+      ),
+    ),
   )
   return lists.flat()
 }

@@ -76,7 +76,12 @@ async function applyFix({ api }: Tenant, { patches, manifest, deletes }: Fix): P
   if (deletes) await api.send('DELETE', pathOf(toObject(deletes)))
 }
 
-async function attempt(tenant: Tenant, repair: Repair, problems: readonly Problem[], prefersLast = false): Promise<void> {
+async function attempt(
+  tenant: Tenant,
+  repair: Repair,
+  problems: readonly Problem[],
+  prefersLast = false,
+): Promise<void> {
   // Copies that fail for the same reason share a problem.
   const isOwn = ({ patches, deletes, manifest = '' }: Fix): boolean =>
     belongsTo(tenant, patches[0]?.object ?? deletes ?? parse(manifest).metadata)
@@ -92,7 +97,11 @@ async function attempt(tenant: Tenant, repair: Repair, problems: readonly Proble
   repair.attempts.push({ fix, rejection, harms })
 }
 
-async function record(platform: TenantCluster, root: string, cases: ReadonlyMap<Tenant, Case>): Promise<void> {
+async function record(
+  platform: TenantCluster,
+  root: string,
+  cases: ReadonlyMap<Tenant, Case>,
+): Promise<void> {
   const objects = await readObjects(platform)
   for (const [tenant, observed] of cases) {
     const folder = join(root, observed.id)
@@ -103,14 +112,25 @@ async function record(platform: TenantCluster, root: string, cases: ReadonlyMap<
 }
 
 /** Returns only the harmful cases. */
-export async function runRepairs({ seed, batchSize, start = 0, recordFolder, prefersLast }: RepairOptions): Promise<readonly Repair[]> {
+export async function runRepairs({
+  seed,
+  batchSize,
+  start = 0,
+  recordFolder,
+  prefersLast,
+}: RepairOptions): Promise<readonly Repair[]> {
   const platform = await startTenants(createCopies(start, batchSize))
   try {
     const drawn = await Promise.all(
-      platform.tenants.map(async (tenant, slot) => [tenant, await drawCase(seed, start + slot, tenant)] as const),
+      platform.tenants.map(
+        async (tenant, slot) => [tenant, await drawCase(seed, start + slot, tenant)] as const,
+      ),
     )
     const observed = await Promise.all(
-      drawn.map(async ([tenant, item]) => [tenant, { ...item, harms: await observeChange(tenant, item.change) }] as const),
+      drawn.map(
+        async ([tenant, item]) =>
+          [tenant, { ...item, harms: await observeChange(tenant, item.change) }] as const,
+      ),
     )
     const harmful = new Map(observed.filter(([, item]) => classify(item) === 'harmful'))
     if (recordFolder) await record(platform, recordFolder, harmful)

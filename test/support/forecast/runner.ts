@@ -43,7 +43,9 @@ const forecastConcurrency = 2
 const selfDependentInterval = 4
 
 export function createCopies(start: number, count: number): readonly Copy[] {
-  return Array.from({ length: count }, (_, slot) => createCopy(slot, (start + slot) % selfDependentInterval === 0))
+  return Array.from({ length: count }, (_, slot) =>
+    createCopy(slot, (start + slot) % selfDependentInterval === 0),
+  )
 }
 
 export async function drawCase(seed: number, index: number, tenant: Tenant): Promise<Omit<Case, 'harms'>> {
@@ -73,11 +75,7 @@ export async function runBatch({
         const { id, ...drawn } = await drawCase(seed, start + slot, tenant)
         const folder = join(recordFolder ?? dirname(kubeconfig), id)
         await writeChange(folder, drawn.change)
-        if (recordFolder)
-          await writeSnapshot(
-            folder,
-            selectOwnObjects(objects, copies, tenant),
-          )
+        if (recordFolder) await writeSnapshot(folder, selectOwnObjects(objects, copies, tenant))
         const forecast = await forecaster?.([
           '--kubeconfig',
           kubeconfig,

@@ -1,6 +1,12 @@
 /** Finds the workload that a Service without Pods was probably meant to select. */
 
-import { type ClusterModel, type GraphResource, internKind, type Labels, podKind } from '#main/cluster/model/index.ts'
+import {
+  type ClusterModel,
+  type GraphResource,
+  internKind,
+  type Labels,
+  podKind,
+} from '#main/cluster/model/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { ownValue, stringMapAt } from '#shared/kube/index.ts'
 import { findIntendedName } from '#shared/text/index.ts'
@@ -30,7 +36,9 @@ const ownerKinds = [...longRunningWorkloads.map(internKind), podKind]
 export function findNearMiss(model: ClusterModel, service: GraphResource): NearMiss | null {
   const wanted = Object.entries(stringMapAt(service.networkSpec, 'selector') ?? {})
   for (const kind of ownerKinds) model.require(kind, service.namespace)
-  const all = [...model.graph.select(service.namespace, [])].filter(item => !model.graph.ownerOf(item)?.podLabels && (item.kind !== podKind || item.owners.length === 0))
+  const all = [...model.graph.select(service.namespace, [])].filter(
+    item => !model.graph.ownerOf(item)?.podLabels && (item.kind !== podKind || item.owners.length === 0),
+  )
   const [best, second] = all
     .filter(({ kind }) => ownerKinds.includes(kind))
     .map(workload => {
@@ -45,11 +53,14 @@ export function findNearMiss(model: ClusterModel, service: GraphResource): NearM
   if (mismatches.length === 0) return null
   const pairs = matches.flatMap(({ actual }) => (actual ? [actual] : []))
   const isExclusive = (labels: readonly (readonly [string, string])[]): boolean =>
-    labels.length > 0 && all.every(other => other === workload || labels.some(([key, value]) => other.podLabels?.[key] !== value))
+    labels.length > 0 &&
+    all.every(other => other === workload || labels.some(([key, value]) => other.podLabels?.[key] !== value))
   const ownKeys = workload.selector.split(',').map(item => item.split('=')[0])
   const ownPairs = Object.entries(workload.podLabels ?? {}).filter(([key]) => ownKeys.includes(key))
   const selector = [pairs, [...pairs, ...ownPairs]].find(isExclusive)
-  const differences = mismatches.map(({ wanted: label, actual }) => actual ? `${actual.join('=')} instead of ${label}` : `no label ${label}`)
+  const differences = mismatches.map(({ wanted: label, actual }) =>
+    actual ? `${actual.join('=')} instead of ${label}` : `no label ${label}`,
+  )
   return {
     workload,
     text: `${workload.kind.kind} ${workload.name} has ${differences.join(', and ')}.`,
@@ -74,6 +85,8 @@ function scoreMatches(matches: readonly LabelMatch[], hasSameName: boolean): num
   const [different, ...others] = matches.filter(({ result }) => result === 'different')
   if (different === undefined) return hasSameName ? 4 : 3
   if (hasSameName) return 2
-  const isSameApplication = matches.some(({ wanted, result }) => result === 'same' && namePattern.test(wanted))
+  const isSameApplication = matches.some(
+    ({ wanted, result }) => result === 'same' && namePattern.test(wanted),
+  )
   return isSameApplication && others.length === 0 && !partPattern.test(different.wanted) ? 1 : 0
 }

@@ -96,7 +96,10 @@ function readData(cluster: ClusterSide, link: Link, readsSecrets: boolean): Kube
   if (cluster.model.graph.isPlanned(link.id)) return cluster.model.readObject(link)
   if (link.kind === secretKind) {
     const stored = cluster.context.findChange(link.id)
-    return stored?.before ?? (readsSecrets && !cluster.context.input.skipsSecrets ? cluster.model.readObject(link) : undefined)
+    return (
+      stored?.before ??
+      (readsSecrets && !cluster.context.input.skipsSecrets ? cluster.model.readObject(link) : undefined)
+    )
   }
   return cluster.readNamed(link)
 }

@@ -1,5 +1,6 @@
+import { completeChain } from '#main/cluster/diagnosis/index.ts'
 import { byId, isUnhealthy } from '#main/cluster/model/index.ts'
-import type { Steps } from '#shared/async/index.ts'
+import { mapSteps, type Steps } from '#shared/async/index.ts'
 import type { Risks } from '#shared/ipc/index.ts'
 import { at } from '#shared/kube/index.ts'
 import { Capacity } from './capacity.ts'
@@ -81,5 +82,9 @@ export function* forecastRisks(input: ForecastInput): Steps<Omit<Risks, 'complet
     ...(yield* toBreaks(cluster, 'later', yield* findUnrecoverable(cluster))),
     ...(yield* toBreaks(cluster, 'later', outcomes)),
   ]
-  return { risks, notPredicted: [...notPredicted, 'keys in Secrets'], gaps: [...context.gaps] }
+  return {
+    risks: yield* mapSteps(risks, risk => completeChain(input.model, risk)),
+    notPredicted: [...notPredicted, 'keys in Secrets'],
+    gaps: [...context.gaps],
+  }
 }

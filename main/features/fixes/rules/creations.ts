@@ -3,7 +3,17 @@
 import { toLink } from '#main/cluster/diagnosis/index.ts'
 import { type Link, linkByName } from '#main/cluster/model/index.ts'
 import { kinds, longRunningWorkloads, podPorts, podSpecOf } from '#shared/kinds/index.ts'
-import { apiVersionOf, at, type Fields, type KubeObject, listAt, numberAt, parseApiVersion, stringMapAt, textAt } from '#shared/kube/index.ts'
+import {
+  apiVersionOf,
+  at,
+  type Fields,
+  type KubeObject,
+  listAt,
+  numberAt,
+  parseApiVersion,
+  stringMapAt,
+  textAt,
+} from '#shared/kube/index.ts'
 import { isServiceReference } from './ports.ts'
 import { type FixContext, mapMappings, type Proposal } from './proposal.ts'
 import { listRequiredKeys } from './references.ts'
@@ -23,15 +33,29 @@ export function proposeCreations(context: FixContext): readonly Proposal[] {
   return draft === null ? [] : toProposals(context, link, `Create ${link.kind.kind}`, draft)
 }
 
-function toProposals({ model }: FixContext, link: Link, label: string, { fields, ...options }: Draft): readonly Proposal[] {
-  const { kind: { group, kind }, namespace, name } = link
+function toProposals(
+  { model }: FixContext,
+  link: Link,
+  label: string,
+  { fields, ...options }: Draft,
+): readonly Proposal[] {
+  const {
+    kind: { group, kind },
+    namespace,
+    name,
+  } = link
   const info = model.findKind(group, kind)
   if (info === null || model.find(link).resources.length > 0) return []
   const parent = namespace === '' ? null : linkByName(model, kinds.namespace, '', namespace)
   // A snapshot often has the objects of a namespace without the Namespace itself.
   if (parent && !model.sources.servedApis.mayLackCrds && model.isMissing(parent)) return []
   if (parent && model.find(parent).resources[0]?.symptom?.type === 'deleting') return []
-  const after: KubeObject = { apiVersion: apiVersionOf(info), kind, metadata: { name, ...(namespace && { namespace }) }, ...fields }
+  const after: KubeObject = {
+    apiVersion: apiVersionOf(info),
+    kind,
+    metadata: { name, ...(namespace && { namespace }) },
+    ...fields,
+  }
   const title = namespace === '' ? `Create ${kind} ${name}` : `Create ${kind} ${name} in ${namespace}`
   return [{ label, title, change: { before: null, after }, ...options }]
 }
@@ -50,7 +74,10 @@ function draftObject(context: FixContext, link: Link): Draft | null {
     case '/Secret':
       return { fields: { stringData: values }, needsInput: true }
     case '/PersistentVolumeClaim':
-      return { fields: { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '' } } } }, needsInput: true }
+      return {
+        fields: { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '' } } } },
+        needsInput: true,
+      }
     case 'scheduling.k8s.io/PriorityClass':
       return { fields: { value: 0 }, needsInput: true }
     case '/Service':
@@ -62,7 +89,9 @@ function draftObject(context: FixContext, link: Link): Draft | null {
 
 /** Like `kubectl expose`, for a workload that has the Service's name and one port. */
 function draftService({ model, objects }: FixContext, link: Link): Draft | null {
-  const [workload] = longRunningWorkloads.flatMap(kind => model.readObject(linkByName(model, kind, link.namespace, link.name)) ?? [])
+  const [workload] = longRunningWorkloads.flatMap(
+    kind => model.readObject(linkByName(model, kind, link.namespace, link.name)) ?? [],
+  )
   const selector = stringMapAt(workload, 'spec', 'selector', 'matchLabels')
   const [target, otherTarget] = workload ? podPorts(podSpecOf(workload)) : []
   if (selector === null || target === undefined) return null
@@ -76,7 +105,19 @@ function draftService({ model, objects }: FixContext, link: Link): Draft | null 
   const name = textAt(reference, 'port', 'name') || target.name
   const port = numberAt(reference, 'port') ?? numberAt(reference, 'port', 'number') ?? target.number
   return {
-    fields: { spec: { selector, ports: [{ ...(name && { name }), port, protocol: target.protocol, targetPort: target.name || target.number }] } },
+    fields: {
+      spec: {
+        selector,
+        ports: [
+          {
+            ...(name && { name }),
+            port,
+            protocol: target.protocol,
+            targetPort: target.name || target.number,
+          },
+        ],
+      },
+    },
     needsInput: otherTarget !== undefined || at(workload, 'spec', 'serviceName') === link.name,
     caveat: 'Other clients may expect another port or type of Service.',
   }
@@ -85,14 +126,26 @@ function draftService({ model, objects }: FixContext, link: Link): Draft | null 
 function proposeParameters(context: FixContext): readonly Proposal[] {
   const { model, objects, problem } = context
   const binding = objects.find(object => textAt(object, 'spec', 'paramRef', 'name') !== '')
-  const policy = objects.find(object => at(object, 'spec', 'paramKind') && object.metadata.name === textAt(binding, 'spec', 'policyName'))
+  const policy = objects.find(
+    object =>
+      at(object, 'spec', 'paramKind') && object.metadata.name === textAt(binding, 'spec', 'policyName'),
+  )
   if (policy === undefined) return []
   const { group } = parseApiVersion(textAt(policy, 'spec', 'paramKind', 'apiVersion'))
   const kind = { group, kind: textAt(policy, 'spec', 'paramKind', 'kind') }
-  const expressions = ['matchConditions', 'variables', 'validations'].flatMap(field => listAt(policy, 'spec', field)).map(item => textAt(item, 'expression'))
-  const reads = [...expressions.join('\n').matchAll(/\bparams\.\??(data|spec)(?:\.\??(\w+)\b(?!\()|\[\??['"]([^'"]+))/g)]
+  const expressions = ['matchConditions', 'variables', 'validations']
+    .flatMap(field => listAt(policy, 'spec', field))
+    .map(item => textAt(item, 'expression'))
+  const reads = [
+    ...expressions.join('\n').matchAll(/\bparams\.\??(data|spec)(?:\.\??(\w+)\b(?!\()|\[\??['"]([^'"]+))/g),
+  ]
   const sections = [...Map.groupBy(reads, ([, section]) => section)]
-  const fields = Object.fromEntries(sections.map(([section, items]) => [section, toEmptyValues(items.map(([, , field, key]) => field ?? key ?? ''))]))
+  const fields = Object.fromEntries(
+    sections.map(([section, items]) => [
+      section,
+      toEmptyValues(items.map(([, , field, key]) => field ?? key ?? '')),
+    ]),
+  )
   const fixed = textAt(binding, 'spec', 'paramRef', 'namespace')
   const isPerNamespace = fixed === '' && model.findKind(group, kind.kind)?.namespaced
   const namespaces = isPerNamespace ? (problem.namespaces ?? []).filter(Boolean) : [fixed]

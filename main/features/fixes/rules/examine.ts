@@ -4,7 +4,7 @@ import { nameSelector } from '#main/cluster/watch/index.ts'
 import type { Advice, AdviceSubject } from '#shared/ipc/index.ts'
 import { type LinkedObject, mainOwner } from '#shared/kinds/index.ts'
 import { isEqual, itemsOf, type KubeObject } from '#shared/kube/index.ts'
-import { proposeAdmissionFixes } from './admission.ts'
+import { proposeAdmissionFixes, proposeExclusions } from './admission.ts'
 import { proposeCreations } from './creations.ts'
 import { proposeHigherLimits } from './limits.ts'
 import { proposeNodeFixes } from './nodes.ts'
@@ -24,10 +24,20 @@ interface Examination extends Omit<Advice, 'fixes'> {
 const maxObjects = 12
 const maxProposals = 8
 /** The causes that an edit of the responsible object can repair, if no better fix is known. */
-const editableCodes = new Set(['image', 'scheduling', 'selector', 'targetPort', 'servicePort', 'networkPolicy', 'churn'])
+const editableCodes = new Set([
+  'image',
+  'scheduling',
+  'selector',
+  'targetPort',
+  'servicePort',
+  'networkPolicy',
+  'churn',
+])
 
 export function examineProblem(model: ClusterModel, problem: AdviceSubject, now: number): Examination {
-  const links = new Map([problem.responsibleObject, ...problem.chain, ...problem.affected].map(item => [idOfObject(item), item]))
+  const links = new Map(
+    [problem.responsibleObject, ...problem.chain, ...problem.affected].map(item => [idOfObject(item), item]),
+  )
   const found = [...links.values()].slice(0, maxObjects).flatMap(link => {
     const object = readObject(model, link)
     return object === undefined ? [] : { link, object }
@@ -47,10 +57,13 @@ export function examineProblem(model: ClusterModel, problem: AdviceSubject, now:
     ...proposeNodeFixes(context),
     ...proposeUnblocking(context),
     ...proposeAdmissionFixes(context),
+    ...proposeExclusions(context),
   ].filter(({ change, needsInput }) => needsInput || !isEqual(change.before, change.after))
   if (responsible && editableCodes.has(problem.code) && !hasFixedSpec(responsible))
     proposals.push(proposeEdit(responsible, 'Edit', `Edit ${labelOf(responsible)}`))
-  const unique = proposals.filter((item, index) => proposals.findIndex(other => isEqual(other.change, item.change)) === index)
+  const unique = proposals.filter(
+    (item, index) => proposals.findIndex(other => isEqual(other.change, item.change)) === index,
+  )
   return {
     proposals: unique.slice(0, maxProposals).map(withOwnerCaveat),
     change: findPrecedingChange(found, regressions, problem.since),
@@ -66,7 +79,11 @@ function readObject(model: ClusterModel, object: LinkedObject): KubeObject | und
   if (object.ref === null) return undefined
   const link = toLink(model, object)
   if (link.kind !== secretKind) return model.readObject(link)
-  const query = { namespace: link.namespace, fieldSelector: nameSelector(link.name), format: 'metadata' } as const
+  const query = {
+    namespace: link.namespace,
+    fieldSelector: nameSelector(link.name),
+    format: 'metadata',
+  } as const
   const [secret] = itemsOf(model.sources.readKind('', 'Secret', query))
   return secret && { apiVersion: 'v1', kind: 'Secret', metadata: secret.metadata }
 }

@@ -1,7 +1,15 @@
 /** Raises a memory limit or a quota. */
 
 import { withValue } from '#shared/diff/index.ts'
-import { at, type Fields, fieldsOf, type KubeObject, numberAt, quantityToNumber, textAt } from '#shared/kube/index.ts'
+import {
+  at,
+  type Fields,
+  fieldsOf,
+  type KubeObject,
+  numberAt,
+  quantityToNumber,
+  textAt,
+} from '#shared/kube/index.ts'
 import { formatQuantity } from '#shared/quantity/quantity.ts'
 import { addResources, type ResourceList, toQuantity } from '#shared/quantity/resourceList.ts'
 import { type FixContext, labelOf, listContainers, mapMappings, type Proposal, toUpdate } from './proposal.ts'
@@ -14,7 +22,8 @@ const surgeShare = 0.25
 
 export function proposeHigherLimits(context: FixContext): readonly Proposal[] {
   const { problem, responsible, workloads } = context
-  if (problem.code === 'memory') return workloads.flatMap(workload => proposeMemory(workload, problem.container?.name))
+  if (problem.code === 'memory')
+    return workloads.flatMap(workload => proposeMemory(workload, problem.container?.name))
   return responsible?.kind === 'ResourceQuota' ? proposeQuota(context, responsible) : []
 }
 
@@ -24,7 +33,9 @@ function proposeMemory(workload: KubeObject, name: string | undefined): readonly
   const limits = parseResources(`memory=${limit}`)
   const { memory } = formatResources(addResources(limits, limits))
   if (memory === undefined) return []
-  const after = mapMappings(workload, mapping => mapping === container ? fieldsOf(withValue(mapping, ['resources', 'limits', 'memory'], memory)) : mapping)
+  const after = mapMappings(workload, mapping =>
+    mapping === container ? fieldsOf(withValue(mapping, ['resources', 'limits', 'memory'], memory)) : mapping,
+  )
   const title = `Raise the memory limit of container ${name} in ${labelOf(workload)} from ${limit} to ${memory}`
   return [{ label: 'Raise limit', title, change: toUpdate(workload, after) }]
 }
@@ -33,15 +44,29 @@ function proposeMemory(workload: KubeObject, name: string | undefined): readonly
 function proposeQuota({ problem, workloads }: FixContext, quota: KubeObject): readonly Proposal[] {
   const [, requested, used] = exceededPattern.exec(problem.detail) ?? []
   if (requested === undefined || used === undefined) return []
-  const desired = workloads.map(item => numberAt(item, 'spec', 'replicas') ?? numberAt(item, 'status', 'desiredNumberScheduled') ?? 1)
-  const existing = workloads.map(item => numberAt(item, 'status', 'replicas') ?? numberAt(item, 'status', 'currentNumberScheduled') ?? 0)
-  const missingCount = desired.reduce((sum, count, index) => sum + Math.max(0, count - (existing[index] ?? 0)), 0)
+  const desired = workloads.map(
+    item => numberAt(item, 'spec', 'replicas') ?? numberAt(item, 'status', 'desiredNumberScheduled') ?? 1,
+  )
+  const existing = workloads.map(
+    item => numberAt(item, 'status', 'replicas') ?? numberAt(item, 'status', 'currentNumberScheduled') ?? 0,
+  )
+  const missingCount = desired.reduce(
+    (sum, count, index) => sum + Math.max(0, count - (existing[index] ?? 0)),
+    0,
+  )
   const podCount = missingCount + Math.ceil(surgeShare * Math.max(1, ...desired))
   if (podCount > maxPods) return []
-  const values = formatResources(new Array<ResourceList>(podCount).fill(parseResources(requested)).reduce(addResources, parseResources(used)))
+  const values = formatResources(
+    new Array<ResourceList>(podCount)
+      .fill(parseResources(requested))
+      .reduce(addResources, parseResources(used)),
+  )
   const hard = fieldsOf(at(quota, 'spec', 'hard'))
   // The error can be older than the quota's current limits.
-  const raised = Object.entries(values).filter(([name, value]) => (quantityToNumber(String(value)) ?? 0) > (quantityToNumber(String(hard[name])) ?? Infinity))
+  const raised = Object.entries(values).filter(
+    ([name, value]) =>
+      (quantityToNumber(String(value)) ?? 0) > (quantityToNumber(String(hard[name])) ?? Infinity),
+  )
   return [
     {
       label: 'Raise quota',

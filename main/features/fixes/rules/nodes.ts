@@ -20,13 +20,25 @@ export function proposeNodeFixes({ model, problem, objects, workloads }: FixCont
 }
 
 function proposeNodeSelector(workload: KubeObject, nodes: readonly KubeObject[]): Proposal {
-  const correct = (text: string, known: readonly string[]): string => (known.includes(text) ? text : (findIntendedName(text, known) ?? text))
+  const correct = (text: string, known: readonly string[]): string =>
+    known.includes(text) ? text : (findIntendedName(text, known) ?? text)
   const keys = nodes.flatMap(({ metadata }) => Object.keys(metadata.labels ?? {}))
-  const pairs = Object.entries(stringMapAt(podSpecOf(workload), 'nodeSelector') ?? {}).map(([typed, value]) => {
-    const key = correct(typed, keys)
-    return [key, correct(value, nodes.flatMap(node => textAt(node, 'metadata', 'labels', key) || []))]
-  })
-  const after = pairs.length === 0 ? workload : withValue(workload, [...podSpecPath(workload), 'nodeSelector'], Object.fromEntries(pairs))
+  const pairs = Object.entries(stringMapAt(podSpecOf(workload), 'nodeSelector') ?? {}).map(
+    ([typed, value]) => {
+      const key = correct(typed, keys)
+      return [
+        key,
+        correct(
+          value,
+          nodes.flatMap(node => textAt(node, 'metadata', 'labels', key) || []),
+        ),
+      ]
+    },
+  )
+  const after =
+    pairs.length === 0
+      ? workload
+      : withValue(workload, [...podSpecPath(workload), 'nodeSelector'], Object.fromEntries(pairs))
   return {
     label: 'Fix node selector',
     title: `Set the node selector of ${labelOf(workload)} to ${pairs.map(pair => pair.join('=')).join(',')}`,
@@ -38,12 +50,30 @@ function proposeOpening(node: KubeObject, workloads: readonly KubeObject[]): rea
   if (node.metadata.deletionTimestamp) return []
   if (at(node, 'spec', 'unschedulable') === true) {
     const change = toUpdate(node, withValue(node, ['spec', 'unschedulable'], false))
-    return [{ label: 'Uncordon', title: `Uncordon ${labelOf(node)}`, change, isGuess: true, caveat: 'Check that its maintenance is over.' }]
+    return [
+      {
+        label: 'Uncordon',
+        title: `Uncordon ${labelOf(node)}`,
+        change,
+        isGuess: true,
+        caveat: 'Check that its maintenance is over.',
+      },
+    ]
   }
   return listAt(node, 'spec', 'taints').flatMap((taint, index): Proposal | [] => {
     const key = textAt(taint, 'key')
-    if (managedTaintPattern.test(key) || workloads.every(item => tolerates({ spec: podSpecOf(item) }, taint))) return []
-    const change = toUpdate(node, withValue(node, ['spec', 'taints'], listAt(node, 'spec', 'taints').toSpliced(index, 1)))
-    return { label: 'Remove taint', title: `Remove taint ${key} from ${labelOf(node)}`, change, isGuess: true, weakens: true }
+    if (managedTaintPattern.test(key) || workloads.every(item => tolerates({ spec: podSpecOf(item) }, taint)))
+      return []
+    const change = toUpdate(
+      node,
+      withValue(node, ['spec', 'taints'], listAt(node, 'spec', 'taints').toSpliced(index, 1)),
+    )
+    return {
+      label: 'Remove taint',
+      title: `Remove taint ${key} from ${labelOf(node)}`,
+      change,
+      isGuess: true,
+      weakens: true,
+    }
   })
 }

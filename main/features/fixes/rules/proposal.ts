@@ -51,15 +51,24 @@ export function listContainers(workload: KubeObject): readonly unknown[] {
   return ['initContainers', 'containers'].flatMap(field => listAt(podSpecOf(workload), field))
 }
 
-export function listNames(model: ClusterModel, { group, kind }: GroupKind, namespace: string): readonly string[] {
-  return itemsOf(model.sources.readKind(group, kind, { namespace, format: 'metadata' })).map(({ metadata }) => metadata.name)
+export function listNames(
+  model: ClusterModel,
+  { group, kind }: GroupKind,
+  namespace: string,
+): readonly string[] {
+  return itemsOf(model.sources.readKind(group, kind, { namespace, format: 'metadata' })).map(
+    ({ metadata }) => metadata.name,
+  )
 }
 
 /**
  * Copies an object, and passes each mapping outside its metadata and status through `replace`.
  * `field` is the name of the mapping, or of the list that contains it.
  */
-export function mapMappings(object: KubeObject, replace: (mapping: Fields, field: string) => Fields): KubeObject {
+export function mapMappings(
+  object: KubeObject,
+  replace: (mapping: Fields, field: string) => Fields,
+): KubeObject {
   const visit = (value: unknown, field: string): unknown => {
     if (field === 'metadata' || field === 'status') return value
     if (Array.isArray(value)) return value.map(item => visit(item, field))

@@ -5,9 +5,25 @@ import { dataOf } from '#main/cluster/forecast/index.ts'
 import { type Link, linkByName, podKind, pvcKind } from '#main/cluster/model/index.ts'
 import { withValue } from '#shared/diff/index.ts'
 import { kinds, longRunningWorkloads, namespaceOf, referencesOf } from '#shared/kinds/index.ts'
-import { type Fields, fieldsOf, type KubeObject, listAt, mapValues, ownValue, textAt } from '#shared/kube/index.ts'
+import {
+  type Fields,
+  fieldsOf,
+  type KubeObject,
+  listAt,
+  mapValues,
+  ownValue,
+  textAt,
+} from '#shared/kube/index.ts'
 import { findIntendedName } from '#shared/text/index.ts'
-import { type FixContext, labelOf, listNames, mapMappings, type Proposal, proposeEdit, toUpdate } from './proposal.ts'
+import {
+  type FixContext,
+  labelOf,
+  listNames,
+  mapMappings,
+  type Proposal,
+  proposeEdit,
+  toUpdate,
+} from './proposal.ts'
 
 /** The fields that name an object of each kind, as `parent.field`. */
 const nameFields: Readonly<Record<string, RegExp>> = {
@@ -42,23 +58,39 @@ function isNameField(link: Link, mapping: Fields, parent: string, field: string)
   )
 }
 
-function proposeNames({ model }: FixContext, link: Link, referrers: readonly KubeObject[]): readonly Proposal[] {
+function proposeNames(
+  { model }: FixContext,
+  link: Link,
+  referrers: readonly KubeObject[],
+): readonly Proposal[] {
   const names = listNames(model, link.kind, link.namespace)
   if (names.includes(link.name)) return []
   const name = findIntendedName(link.name, names)
   if (name === null) return names.length === 0 ? proposeNamespaces(model, link, referrers) : []
   // Two workloads must not write to one volume because their claims have similar names.
-  const users = link.kind === pvcKind ? model.findReferrers(linkByName(model, link.kind, link.namespace, name), podKind).resources : []
+  const users =
+    link.kind === pvcKind
+      ? model.findReferrers(linkByName(model, link.kind, link.namespace, name), podKind).resources
+      : []
   return referrers
     .filter(object => users.every(pod => model.rootOf(pod).uid === object.metadata.uid))
     .map(object => ({
       label: 'Fix name',
       title: `Use ${link.kind.kind} ${name} instead of ${link.name} in ${labelOf(object)}`,
-      change: toUpdate(object, mapMappings(object, (mapping, parent) => mapValues(mapping, (value, field) => (isNameField(link, mapping, parent, field) ? name : value)))),
+      change: toUpdate(
+        object,
+        mapMappings(object, (mapping, parent) =>
+          mapValues(mapping, (value, field) => (isNameField(link, mapping, parent, field) ? name : value)),
+        ),
+      ),
     }))
 }
 
-function proposeNamespaces(model: FixContext['model'], link: Link, referrers: readonly KubeObject[]): readonly Proposal[] {
+function proposeNamespaces(
+  model: FixContext['model'],
+  link: Link,
+  referrers: readonly KubeObject[],
+): readonly Proposal[] {
   const outsiders = referrers.filter(object => namespaceOf(object) !== link.namespace)
   const names = outsiders.length === 0 ? [] : listNames(model, kinds.namespace, '')
   const namespace = names.includes(link.namespace) ? null : findIntendedName(link.namespace, names)
@@ -66,7 +98,12 @@ function proposeNamespaces(model: FixContext['model'], link: Link, referrers: re
   return outsiders.map(object => ({
     label: 'Fix namespace',
     title: `Use namespace ${namespace} instead of ${link.namespace} in ${labelOf(object)}`,
-    change: toUpdate(object, mapMappings(object, (mapping, parent) => mapping.namespace && isNameField(link, mapping, parent, 'name') ? { ...mapping, namespace } : mapping)),
+    change: toUpdate(
+      object,
+      mapMappings(object, (mapping, parent) =>
+        mapping.namespace && isNameField(link, mapping, parent, 'name') ? { ...mapping, namespace } : mapping,
+      ),
+    ),
   }))
 }
 
@@ -78,14 +115,18 @@ export function listRequiredKeys(objects: readonly KubeObject[], link: Link): re
   return [...new Set(references.flatMap(({ keys, subPathKeys }) => keys ?? subPathKeys ?? []))]
 }
 
-function proposeKeys({ model, objects, workloads, responsible }: FixContext, link: Link): readonly Proposal[] {
+function proposeKeys(
+  { model, objects, workloads, responsible }: FixContext,
+  link: Link,
+): readonly Proposal[] {
   const source = model.readObject(link)
   if (source === undefined || responsible === undefined) return []
   const keys = Object.keys(dataOf(source))
   const missing = listRequiredKeys(objects, link).filter(key => !keys.includes(key))
   const corrections = missing.flatMap(key => {
     const intended = findIntendedName(key, keys)
-    const correct = (item: unknown): Fields => (textAt(item, 'key') === key ? { ...fieldsOf(item), key: intended } : fieldsOf(item))
+    const correct = (item: unknown): Fields =>
+      textAt(item, 'key') === key ? { ...fieldsOf(item), key: intended } : fieldsOf(item)
     const replace = (mapping: Fields, parent: string): Fields => {
       if (!Object.keys(mapping).some(field => isNameField(link, mapping, parent, field))) return mapping
       return mapping.items ? { ...mapping, items: listAt(mapping, 'items').map(correct) } : correct(mapping)
@@ -97,7 +138,10 @@ function proposeKeys({ model, objects, workloads, responsible }: FixContext, lin
     }))
   })
   if (missing.length === 0 || source.immutable === true) return corrections
-  return [...corrections, proposeEdit(responsible, 'Add key', `Add ${missing.join(', ')} to ${labelOf(responsible)}`)]
+  return [
+    ...corrections,
+    proposeEdit(responsible, 'Add key', `Add ${missing.join(', ')} to ${labelOf(responsible)}`),
+  ]
 }
 
 /** Corrects the kind or API group of an autoscaler's target, if the API server does not serve it. */
@@ -111,6 +155,9 @@ function proposeScaleTarget({ model }: FixContext, autoscaler: KubeObject): read
     .map(({ kind }) => ({
       label: 'Fix target',
       title: `Point ${labelOf(autoscaler)} at ${kind} ${target.name}`,
-      change: toUpdate(autoscaler, withValue(autoscaler, ['spec', 'scaleTargetRef'], { apiVersion: 'apps/v1', kind, name: target.name })),
+      change: toUpdate(
+        autoscaler,
+        withValue(autoscaler, ['spec', 'scaleTargetRef'], { apiVersion: 'apps/v1', kind, name: target.name }),
+      ),
     }))
 }

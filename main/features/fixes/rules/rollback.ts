@@ -1,9 +1,24 @@
 /** Compares a failing workload with its last revision that worked. */
 
-import { changeCauseAnnotation, readRevisions, readWrites, type WorkloadRevision } from '#shared/changes/index.ts'
+import {
+  changeCauseAnnotation,
+  readRevisions,
+  readWrites,
+  type WorkloadRevision,
+} from '#shared/changes/index.ts'
 import { type Change, compare, listChanges, withoutValue, withValue } from '#shared/diff/index.ts'
 import { kindInfo, kindOf, namespaceOf, podTemplatePath, selectorAt } from '#shared/kinds/index.ts'
-import { at, type Fields, formatPath, isScalar, itemsOf, type KubeObject, numberAt, printLabelSelector, textAt } from '#shared/kube/index.ts'
+import {
+  at,
+  type Fields,
+  formatPath,
+  isScalar,
+  itemsOf,
+  type KubeObject,
+  numberAt,
+  printLabelSelector,
+  textAt,
+} from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
 import { type FixContext, labelOf, type Proposal, toUpdate } from './proposal.ts'
 
@@ -26,23 +41,53 @@ const maxDelayMs = 3_600_000
 const clockSkewMs = 5000
 const maxListedChanges = 5
 /** These fields can contain credentials, so only their names are shown. */
-const privateFields: readonly unknown[] = ['value', 'args', 'command', 'annotations', 'options', 'volumeAttributes', 'path']
+const privateFields: readonly unknown[] = [
+  'value',
+  'args',
+  'command',
+  'annotations',
+  'options',
+  'volumeAttributes',
+  'path',
+]
 /** The causes that a Pod template can have, and that the forecast does not always reproduce. */
-const templateCodes = new Set(['image', 'crash', 'memory', 'probe', 'start', 'pod', 'create', 'scheduling', 'status'])
+const templateCodes = new Set([
+  'image',
+  'crash',
+  'memory',
+  'probe',
+  'start',
+  'pod',
+  'create',
+  'scheduling',
+  'status',
+])
 
 export function findRegressions({ model, workloads, problem }: FixContext): readonly Regression[] {
   return workloads.flatMap((workload): Regression | [] => {
     const { revisionKind } = kindInfo(kindOf(workload))
     if (revisionKind === undefined) return []
     const labelSelector = printLabelSelector(selectorAt(workload, 'spec', 'selector') ?? [])
-    const items = itemsOf(model.sources.readKind(revisionKind.group, revisionKind.kind, { namespace: namespaceOf(workload), labelSelector }))
+    const items = itemsOf(
+      model.sources.readKind(revisionKind.group, revisionKind.kind, {
+        namespace: namespaceOf(workload),
+        labelSelector,
+      }),
+    )
     const revisions = readRevisions(workload, items)
     const current = revisions.find(({ isCurrent }) => isCurrent)
     if (current === undefined) return []
     const isReady = ({ name }: WorkloadRevision): boolean =>
-      (numberAt(items.find(item => item.metadata.name === name), 'status', 'readyReplicas') ?? 0) > 0 ||
-      (textAt(workload, 'status', 'currentRevision') === name && (numberAt(workload, 'status', 'readyReplicas') ?? 0) > 0)
-    const older = revisions.filter(item => item.revision < current.revision && diffTemplates(item.template, current.template).length > 0)
+      (numberAt(
+        items.find(item => item.metadata.name === name),
+        'status',
+        'readyReplicas',
+      ) ?? 0) > 0 ||
+      (textAt(workload, 'status', 'currentRevision') === name &&
+        (numberAt(workload, 'status', 'readyReplicas') ?? 0) > 0)
+    const older = revisions.filter(
+      item => item.revision < current.revision && diffTemplates(item.template, current.template).length > 0,
+    )
     const previous = older.find(isReady) ?? older[0]
     if (previous === undefined) return []
     const hasWorked = isReady(previous)
@@ -53,12 +98,21 @@ export function findRegressions({ model, workloads, problem }: FixContext): read
     const time = isRolledBack ? (readWrites(workload).at(-1)?.time ?? 0) : first.at
     const delayMs = problem.since - time
     const isSuspect = hasWorked || (delayMs > -clockSkewMs && delayMs < maxDelayMs)
-    return { workload, current, previous, time, hasWorked, isSuspect, changes: diffTemplates(previous.template, current.template) }
+    return {
+      workload,
+      current,
+      previous,
+      time,
+      hasWorked,
+      isSuspect,
+      changes: diffTemplates(previous.template, current.template),
+    }
   })
 }
 
 function diffTemplates(before: Fields, after: Fields): readonly Change[] {
-  const normalize = (template: Fields): unknown => withoutValue(withoutValue(template, restartPath), ['metadata', 'creationTimestamp'])
+  const normalize = (template: Fields): unknown =>
+    withoutValue(withoutValue(template, restartPath), ['metadata', 'creationTimestamp'])
   return listChanges(compare(normalize(before), normalize(after)))
 }
 
@@ -68,7 +122,10 @@ export function formatTemplateField({ path }: Change): string {
 
 export function describeRegression({ workload, previous, changes, hasWorked }: Regression): string {
   const omitted = changes.length - maxListedChanges
-  const list = [...changes.slice(0, maxListedChanges).map(describeChange), ...(omitted > 0 ? [pluralize(omitted, 'more field')] : [])].join('; ')
+  const list = [
+    ...changes.slice(0, maxListedChanges).map(describeChange),
+    ...(omitted > 0 ? [pluralize(omitted, 'more field')] : []),
+  ].join('; ')
   return hasWorked
     ? `${labelOf(workload)} differs from revision ${previous.revision}, which has ready Pods: ${list}.`
     : `${labelOf(workload)} differs from revision ${previous.revision}: ${list}.`
@@ -81,7 +138,10 @@ function describeChange(change: Change): string {
     : `${formatTemplateField(change)} ${change.kind}`
 }
 
-export function proposeRollback({ workload, current, previous, changes, isSuspect }: Regression, { problem }: FixContext): readonly Proposal[] {
+export function proposeRollback(
+  { workload, current, previous, changes, isSuspect }: Regression,
+  { problem }: FixContext,
+): readonly Proposal[] {
   const changesImage = changes.some(({ path }) => path.includes('image'))
   // An old image may not work with today's data, which the forecast cannot see.
   if (at(workload, 'spec', 'paused') === true || (changesImage && !isSuspect)) return []
@@ -89,7 +149,10 @@ export function proposeRollback({ workload, current, previous, changes, isSuspec
   const [image = '', otherImage] = images.filter(item => !current.images.includes(item))
   const tag = otherImage === undefined ? /:([\w.-]{1,16})$/.exec(image)?.[1] : undefined
   const isNewTag = tag !== undefined && !current.images.some(item => item.endsWith(`:${tag}`))
-  const mayHelp = problem.code === 'image' ? changes.some(({ path }) => /image|serviceAccount|ontainers(\[[^\]]*\])?$/.test(formatPath(path))) : templateCodes.has(problem.code)
+  const mayHelp =
+    problem.code === 'image'
+      ? changes.some(({ path }) => /image|serviceAccount|ontainers(\[[^\]]*\])?$/.test(formatPath(path)))
+      : templateCodes.has(problem.code)
   let after = withValue(workload, podTemplatePath(kindOf(workload)), template)
   // Like kubectl, also restores the revision's change-cause annotation.
   if (workload.kind === 'Deployment' && changeCause !== current.changeCause)
@@ -106,5 +169,7 @@ export function proposeRollback({ workload, current, previous, changes, isSuspec
 }
 
 function namesCause(changes: readonly Change[], name: string): boolean {
-  return changes.some(change => 'after' in change && JSON.stringify(change.after).includes(JSON.stringify(name)))
+  return changes.some(
+    change => 'after' in change && JSON.stringify(change.after).includes(JSON.stringify(name)),
+  )
 }

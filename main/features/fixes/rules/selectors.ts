@@ -14,7 +14,9 @@ export function proposeSelectorFixes({ model, problem, responsible }: FixContext
       label: 'Fix selector',
       title: `Set the selector of ${labelOf(responsible)} to ${labels.join(',')}`,
       change: toUpdate(responsible, withValue(responsible, ['spec', 'selector'], selector)),
-      ...(!isMisspelled && { caveat: `Check that ${workload.kind.kind} ${workload.name} is meant to get this traffic.` }),
+      ...(!isMisspelled && {
+        caveat: `Check that ${workload.kind.kind} ${workload.name} is meant to get this traffic.`,
+      }),
     },
   ]
 }

@@ -2,7 +2,17 @@
 
 import { withValue } from '#shared/diff/index.ts'
 import { mainOwner, namespaceOf, selectorAt } from '#shared/kinds/index.ts'
-import { at, fieldsOf, isPodReady, itemsOf, type KubeObject, printLabelSelector, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
+import {
+  at,
+  fieldsOf,
+  isPodReady,
+  itemsOf,
+  type KubeObject,
+  printLabelSelector,
+  stringsOf,
+  textAt,
+  timeAt,
+} from '#shared/kube/index.ts'
 import { type FixContext, labelOf, type Proposal, proposeEdit, toUpdate } from './proposal.ts'
 
 /** A controller gets this long to finish its cleanup. */
@@ -29,15 +39,18 @@ function proposeScaleUp(workload: KubeObject): readonly Proposal[] {
 /** With OrderedReady, a StatefulSet does not replace a failing Pod after its template is corrected. */
 function proposePodDeletion({ model, problem }: FixContext, workload: KubeObject): readonly Proposal[] {
   const revision = textAt(workload, 'status', 'updateRevision')
-  const isHeld = at(workload, 'spec', 'updateStrategy', 'type') === 'OnDelete' || at(workload, 'spec', 'updateStrategy', 'rollingUpdate', 'partition')
+  const isHeld =
+    at(workload, 'spec', 'updateStrategy', 'type') === 'OnDelete' ||
+    at(workload, 'spec', 'updateStrategy', 'rollingUpdate', 'partition')
   if (workload.kind !== 'StatefulSet' || revision === '' || isHeld || problem.code === 'node') return []
   const labelSelector = printLabelSelector(selectorAt(workload, 'spec', 'selector') ?? [])
-  const unready = itemsOf(model.sources.readKind('', 'Pod', { namespace: namespaceOf(workload), labelSelector })).filter(
-    pod => mainOwner(pod)?.uid === workload.metadata.uid && !isPodReady(pod),
-  )
+  const unready = itemsOf(
+    model.sources.readKind('', 'Pod', { namespace: namespaceOf(workload), labelSelector }),
+  ).filter(pod => mainOwner(pod)?.uid === workload.metadata.uid && !isPodReady(pod))
   const [pod] = unready
   // If a Pod of the new revision fails too, the template is not corrected yet.
-  const isCurrent = (item: KubeObject): boolean => item.metadata.labels?.['controller-revision-hash'] === revision
+  const isCurrent = (item: KubeObject): boolean =>
+    item.metadata.labels?.['controller-revision-hash'] === revision
   if (pod === undefined || pod.metadata.deletionTimestamp || unready.some(isCurrent)) return []
   const title = `Delete ${labelOf(pod)}, so that it gets the current template`
   return [{ label: 'Replace Pod', title, change: { before: pod, after: null } }]
@@ -61,8 +74,16 @@ function proposeFinalizerRemoval(object: KubeObject, now: number): readonly Prop
     .map(name => ({
       label: 'Remove finalizer',
       title: `Remove finalizer ${name} from ${labelOf(object)}`,
-      change: toUpdate(object, withValue(object, ['metadata', 'finalizers'], finalizers.filter(other => other !== name))),
+      change: toUpdate(
+        object,
+        withValue(
+          object,
+          ['metadata', 'finalizers'],
+          finalizers.filter(other => other !== name),
+        ),
+      ),
       weakens: true,
-      caveat: 'The cleanup is skipped, so external resources can be left behind. The deletion cannot be undone.',
+      caveat:
+        'The cleanup is skipped, so external resources can be left behind. The deletion cannot be undone.',
     }))
 }

@@ -1,0 +1,133 @@
+/** A mismatch has two sides, and either one can be the mistake. This adds the other side to a problem's chain. */
+
+import {
+  byId,
+  type ClusterModel,
+  type GraphResource,
+  internKind,
+  nodeNameOf,
+  podKind,
+  toLinkedObject,
+} from '#main/cluster/model/index.ts'
+import type { ClusterProblem } from '#shared/ipc/index.ts'
+import { type LinkedObject, podSpecOf } from '#shared/kinds/index.ts'
+import { at, itemsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
+import { matchesNodeAffinity, tolerates, toleratesNode } from '#shared/scheduling/index.ts'
+import { idOfObject, toLink } from './causes.ts'
+import { findNearMiss } from './nearMiss.ts'
+
+/** The causes that lie in an object which the failing object refers to, or is checked by. */
+const dependencyCodes = new Set(['missing', 'key', 'volume', 'quota', 'limitRange', 'podSecurity', 'policy'])
+/** More objects than this have nothing in common with one change. */
+const maxCounterparts = 2
+
+export function completeChain<Problem extends ClusterProblem>(
+  model: ClusterModel,
+  problem: Problem,
+): Problem {
+  const { code, chain, responsibleObject } = problem
+  const responsible = model.graph.get(idOfObject(responsibleObject))
+  const nearMiss =
+    code === 'selector' && responsible?.kind.key === '/Service' ? findNearMiss(model, responsible) : null
+  const counterparts = nearMiss ? [nearMiss.workload] : findCounterparts(model, problem)
+  const objects = [
+    ...findDependent(problem),
+    ...chain,
+    ...(counterparts.length > maxCounterparts ? [] : counterparts.toSorted(byId).map(toLinkedObject)),
+  ]
+  return {
+    ...problem,
+    chain: [...new Map(objects.map(item => [idOfObject(item), item])).values()],
+    ...(nearMiss && { evidence: [{ text: nearMiss.text, observedAt: 0 }, ...problem.evidence] }),
+  }
+}
+
+/** If only one object suffers, its own spec is as likely to be wrong as what it depends on. */
+function findDependent({
+  code,
+  chain,
+  affected,
+  responsibleObject,
+}: ClusterProblem): readonly LinkedObject[] {
+  if (!dependencyCodes.has(code) || chain.length > 1) return []
+  const others = affected.filter(
+    item => idOfObject(item) !== idOfObject(responsibleObject) && item.kind !== 'PodDisruptionBudget',
+  )
+  return others.length === 1 ? others : []
+}
+
+function findCounterparts(
+  model: ClusterModel,
+  { code, responsibleObject, chain }: ClusterProblem,
+): readonly GraphResource[] {
+  const find = (): readonly GraphResource[] =>
+    responsibleObject.ref === null ? [] : model.find(toLink(model, responsibleObject)).resources
+  switch (code) {
+    case 'targetPort':
+    case 'endpoints':
+    case 'disruptionBudget':
+      return find().flatMap(resource => findSelectedWorkloads(model, resource))
+    case 'scheduling':
+      return find().flatMap(workload => findClosedNodes(model, workload))
+    case 'webhook':
+    case 'conversion':
+    case 'apiService':
+      return chain.some(({ kind }) => kind === 'Service')
+        ? []
+        : find().flatMap(caller => findOnlyService(model, caller))
+    case 'expression-fails':
+      return find().flatMap(policy => findPolicyInputs(model, policy))
+    default:
+      return []
+  }
+}
+
+function findSelectedWorkloads(model: ClusterModel, { links }: GraphResource): readonly GraphResource[] {
+  const selected = links
+    .filter(({ selector }) => selector !== null)
+    .flatMap(link => model.find(link).resources)
+  return [...new Set(selected.map(item => model.rootOf(item)))]
+}
+
+function findOnlyService(model: ClusterModel, { links }: GraphResource): readonly GraphResource[] {
+  return links.length === 1 ? links.flatMap(link => model.find(link).resources) : []
+}
+
+function findPolicyInputs(model: ClusterModel, policy: GraphResource): readonly GraphResource[] {
+  if (at(policy.object, 'spec', 'paramKind') === undefined) return []
+  const bindings = model.findReferrers(
+    policy,
+    internKind({ ...policy.kind, kind: `${policy.kind.kind}Binding` }),
+  ).resources
+  const links = bindings
+    .flatMap(binding => model.linksOf(binding))
+    .filter(({ relation }) => relation === 'uses parameters')
+  return [...bindings, ...links.flatMap(link => model.find(link).resources)]
+}
+
+/** The nodes that are meant for a workload, but that a cordon, a taint or a label keeps it from. */
+function findClosedNodes(model: ClusterModel, workload: GraphResource): readonly GraphResource[] {
+  const object = model.readObject(workload)
+  if (object === undefined) return []
+  const pod = { spec: podSpecOf(object) }
+  const neighbors = [...model.graph.select(workload.namespace, [])].filter(({ kind }) => kind === podKind)
+  const hosts = new Set(neighbors.map(nodeNameOf))
+  const isCordoned = (node: KubeObject): boolean => at(node, 'spec', 'unschedulable') === true
+  const all = itemsOf(model.sources.readKind('', 'Node'))
+  const related = all.filter(
+    node =>
+      hosts.has(node.metadata.name) || listAt(node, 'spec', 'taints').some(taint => tolerates(pod, taint)),
+  )
+  const pool = related.length > 0 ? related : all
+  const matching = pool.filter(node => matchesNodeAffinity(pod, node))
+  const keys = Object.keys(at(pod, 'spec', 'nodeSelector') ?? {})
+  const closed =
+    matching.length > 0
+      ? matching.filter(node => isCordoned(node) || !toleratesNode(pod, node))
+      : related.filter(() => keys.length > 0)
+  if (closed.length > maxCounterparts) return []
+  return closed.flatMap(
+    ({ metadata: { name } }) =>
+      model.find(toLink(model, { kind: 'Node', namespace: '', name, ref: null })).resources,
+  )
+}
