@@ -3,9 +3,10 @@ import { readUpTo } from '#main/cluster/api/index.ts'
 import { waitForSettled } from '#main/cluster/live/index.ts'
 import { maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { describeNextStep, summarizeDenial } from '#shared/admission/trace/denialSummary.ts'
-import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
+import { isMalfunction } from '#shared/admission/trace/denials.ts'
+import { findPastedErrors } from '#shared/admission/trace/pastedErrors.ts'
 import { formatGatehouseCommand } from '#shared/commands/index.ts'
-import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
+import { type CauseTarget, findProblemsBehind, needsProblems } from '#shared/ipc/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
@@ -63,10 +64,14 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     ([contextResult]) => contextResult?.causes.every(({ state }) => state !== 'loading') === true,
     signal,
   )
-  const denials = findDenials(text)
-  // Only failures have a root cause to look for. An intentional denial does not.
-  const isFailure = denials.map(isMalfunction)
-  const problems = isFailure.includes(true) ? await readProblems(source) : null
+  const denials = findPastedErrors(text).map(denial => ({
+    ...denial,
+    namespace: denial.namespace || params.namespace,
+  }))
+  const hasRootCause = denials.some(
+    (denial, index) => results[index]?.targets.length && needsProblems(denial, text),
+  )
+  const problems = hasRootCause ? await readProblems(source) : null
   const incomplete = new Set(
     denials.length === 0
       ? [
@@ -77,10 +82,17 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   // Keyed by the text output, because kubectl repeats an error for each object.
   const causes = new Map<string, object>()
   const notes = new Set<string>()
-  for (const [index, { state, targets, note, gap }] of results.entries()) {
+  for (const [index, { state, targets, note, gap, isUnrecognized }] of results.entries()) {
     const denial = denials[index]
-    if (state === 'unknown' && denial !== undefined && denial.attribution.failure === undefined) {
-      const summary = summarizeDenial({ ...denial, namespace: denial.namespace || params.namespace }, text)
+    if (denial === undefined) continue
+    if (
+      isUnrecognized &&
+      targets.length > 0 &&
+      targets.every(target => findProblemsBehind(denial, target, problems).length === 0)
+    )
+      incomplete.add('Error not recognized, and no problem was found for the objects that it names.')
+    if (state === 'unknown' && denial.attribution.failure === undefined) {
+      const summary = summarizeDenial(denial, text)
       const lines = [
         summary.rule,
         ...indentLines(summary.message),
@@ -94,15 +106,15 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     else if (targets.length === 0) causes.set(note, { object: null, rule: '', reason: note })
     else if (note !== '') notes.add(oneLine(note))
     for (const target of targets) {
-      const rootCauses = isFailure[index] ? findProblemsForObject(problems, target.object) : []
-      if (isFailure[index] && (!problems?.complete || problems.unreadable.length > 0))
+      const rootCauses = findProblemsBehind(denial, target, problems)
+      if (isMalfunction(denial) && (!problems?.complete || problems.unreadable.length > 0))
         notes.add(describeIncompleteSearch(source))
       const lines = [target.title, ...indentLines(target.detail), ...rootCauses.flatMap(formatClusterProblem)]
       causes.set(lines.map(oneLine).join('\n'), {
         object: objectReference(api, target.object),
         rule: ruleOf(target),
         reason: target.detail,
-        isWarning: denials[index]?.isWarning,
+        isWarning: denial.isWarning,
         problems: rootCauses.map(problem => problemToJson(api, problem)),
       })
     }

@@ -2,7 +2,7 @@ import { type KeyboardEvent, type SyntheticEvent, useEffect, useId } from 'react
 import { Dialog, Modal, ModalOverlay } from 'react-aria-components'
 import { getPortalProps, Icon, KeyHint } from '#renderer/components/ui/index.ts'
 import { currentAddress } from '#renderer/routing/index.ts'
-import { findDenials } from '#shared/admission/trace/denials.ts'
+import { findPastedErrors } from '#shared/admission/trace/pastedErrors.ts'
 import styles from './Palette.module.css'
 import type { PaletteItem } from './palette.ts'
 import { SearchStatus } from './SearchStatus.tsx'
@@ -55,7 +55,7 @@ function PaletteSearch({ onClose, ...source }: PaletteProps) {
   }
   // An <input> drops line breaks, but parsing a pasted error needs them, so they are inserted as ↵.
   const insertMultilineError = (event: SyntheticEvent<HTMLInputElement>, data: string) => {
-    if (!data.includes('\n') || findDenials(data).length === 0) return
+    if (!data.includes('\n') || findPastedErrors(data).length === 0) return
     event.preventDefault()
     event.currentTarget.setRangeText(data.trim().replace(/\r?\n/g, '↵'))
     palette.setText(event.currentTarget.value)

@@ -4,10 +4,11 @@ import { useIsAdmissionHidden } from '#renderer/components/problems/forbiddenKin
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { useContextLabels, useReadyContexts, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import { looksLikeError, maxErrorLength } from '#shared/admission/model/errorText.ts'
+import { maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { summarizeDenial } from '#shared/admission/trace/denialSummary.ts'
-import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
-import { type ContextCauses, type DenialCause, findProblemsForObject } from '#shared/ipc/index.ts'
+import type { Denial } from '#shared/admission/trace/denials.ts'
+import { findPastedErrors } from '#shared/admission/trace/pastedErrors.ts'
+import { type ContextCauses, type DenialCause, findProblemsBehind, needsProblems } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { PaletteItem } from './palette.ts'
 
@@ -22,12 +23,14 @@ interface PastedError {
   readonly hasLocalCause: boolean
 }
 
+const tooLongMessage = `The text is longer than ${maxErrorLength.toLocaleString('en-US')} characters. Paste only the error.`
+
 const isPending = (value: readonly ContextCauses[] | null): boolean =>
   value === null || value.some(({ causes }) => causes.some(({ state }) => state === 'loading'))
 
 /** Looks up the causes of an error pasted into the palette. Null if the text is not an error. */
 export function usePastedError(context: ContextId | null, text: string): PastedError | null {
-  const denials = useMemo(() => findDenials(text), [text])
+  const denials = useMemo(() => findPastedErrors(text), [text])
   const problems = useProblems(context ?? '')
   const isAdmissionHidden = useIsAdmissionHidden(context ?? '')
   const labelOf = useContextLabels()
@@ -49,9 +52,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   )
   const otherStream = useStream('admission.causes', otherParams)
   if (denials.length === 0)
-    return looksLikeError(text)
-      ? { items: [], notes: [getUnrecognizedMessage(text)], hasLocalCause: false }
-      : null
+    return text.length > maxErrorLength ? { items: [], notes: [tooLongMessage], hasLocalCause: false } : null
 
   const toItems = ({ context: id, causes }: ContextCauses, indexes: readonly number[]): PaletteItem[] =>
     indexes
@@ -71,8 +72,11 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
     toItems(entry, denialIndexes.filter(hasNoLocalCause)),
   )
   const problemItems = denials
-    .flatMap((denial, index) => (isMalfunction(denial) && currentCauses[index]?.targets) || [])
-    .flatMap(({ object }) => findProblemsForObject(problems, object))
+    .flatMap((denial, index) =>
+      ((needsProblems(denial, text) && currentCauses[index]?.targets) || []).flatMap(target =>
+        findProblemsBehind(denial, target, problems),
+      ),
+    )
     .map(({ id, title, detail }): PaletteItem => {
       const run = (): void => navigate(urlFor.overview(context ?? ''))
       return { id, group: 'Causes', title: `Problem: ${title}`, detail, aliases: [], run }
@@ -124,10 +128,4 @@ function toExplanationItem(
   const title = denial.isWarning ? `Warning from ${rule}` : `Denied by ${rule}`
   const run = (): void => showDenial({ context, denial, text, url })
   return { id: `${title} ${message}`, group: 'Causes', title, detail: message, aliases: [], run }
-}
-
-function getUnrecognizedMessage(text: string): string {
-  return text.length > maxErrorLength
-    ? `The text is longer than ${maxErrorLength.toLocaleString('en-US')} characters. Paste only the error.`
-    : 'Error not recognized. Paste a complete admission, RBAC, conversion, discovery, timeout or Helm error.'
 }

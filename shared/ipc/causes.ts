@@ -48,11 +48,13 @@ export interface DenialCause {
   readonly note: string
   /** Explains why the list of targets may be incomplete. */
   readonly gap?: string
+  /** The targets are only named in the error. They explain it only if they have a problem. */
+  readonly isUnrecognized?: boolean
 }
 
 export interface ContextCauses {
   readonly context: ContextId
-  /** One for each result of `findDenials`, in the same order. */
+  /** One for each result of `findPastedErrors`, in the same order. */
   readonly causes: readonly DenialCause[]
 }
 

@@ -2,7 +2,16 @@
 
 import { LRUCache } from 'lru-cache'
 import type { GroupKind } from '#shared/kinds/index.ts'
-import { at, fieldsOf, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
+import {
+  at,
+  formatPath,
+  type KubeObject,
+  listAt,
+  numberAt,
+  readOwnedFields,
+  textAt,
+  timeAt,
+} from '#shared/kube/index.ts'
 
 interface ManagedObject extends GroupKind {
   readonly namespace: string
@@ -20,6 +29,7 @@ const minCollisions = 3
 const minSelfHeals = 5
 const minTakeovers = 6
 const takeoverWindowMs = 600_000
+const maxTakeovers = 1000
 const maxTrackedObjects = 200
 
 /** Reads the retry counters that controllers keep in a status. */
@@ -85,31 +95,20 @@ export class RewriteTracker {
   }
 }
 
-const maxTakeovers = 1000
-const maxFieldDepth = 32
-
 function recordWrite(
   history: WriteHistory,
   object: KubeObject,
   now: number,
 ): Omit<WriteHistory, 'generation'> {
   const managersByField = new Map<string, readonly string[]>()
-  for (const entry of listAt(object.metadata, 'managedFields'))
-    for (const field of listLeaves(at(entry, 'fieldsV1', 'f:spec'), 'spec', 0))
-      managersByField.set(field, [...(managersByField.get(field) ?? []), textAt(entry, 'manager')])
+  for (const { owner, paths } of readOwnedFields(object))
+    for (const field of paths
+      .map(path => formatPath(path))
+      .filter(path => !/^\.?(status|metadata)\b/.test(path)))
+      managersByField.set(field, [...(managersByField.get(field) ?? []), owner.manager])
   const takeovers = history.takeovers.filter(({ time }) => now - time < takeoverWindowMs)
   for (const [field, managers] of managersByField)
     if (history.managersByField.get(field)?.every(manager => !managers.includes(manager)))
       takeovers.push({ field, managers, time: now })
   return { managersByField, takeovers: takeovers.slice(-maxTakeovers) }
-}
-
-function listLeaves(fields: unknown, path: string, depth: number): readonly string[] {
-  if (fields === undefined || depth > maxFieldDepth) return []
-  const children = Object.entries(fieldsOf(fields)).filter(([key]) => key !== '.')
-  if (children.length === 0) return [path]
-  return children.flatMap(([key, child]) => {
-    const segment = key.startsWith('f:') ? `.${key.slice(2)}` : `[${key.slice(2).replace(/[{}"]/g, '')}]`
-    return listLeaves(child, path + segment, depth + 1)
-  })
 }

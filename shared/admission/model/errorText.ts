@@ -71,5 +71,8 @@ export function looksLikeError(text: string): boolean {
   if (text.length > maxErrorLength) return true
   const words = text.trim().split(/\s+/)
   if (words.length < 3) return words.length === 2 && /^error:$/i.test(words[0] ?? '')
-  return words.some(word => errorWordPattern.test(word) || word.endsWith(':') || word.includes('"'))
+  return (
+    /\btime(d )?out waiting\b/.test(text) ||
+    words.some(word => errorWordPattern.test(word) || word.endsWith(':') || word.includes('"'))
+  )
 }

@@ -17,7 +17,7 @@ export type NonAdmissionFailure =
   | { readonly type: 'discovery'; readonly group: string; readonly version: string }
   | { readonly type: 'storedVersions'; readonly crd: string; readonly version: string }
   | { readonly type: 'helmRemovedApi'; readonly api: string }
-  | { readonly type: 'timeout' | 'helmPending' | 'helmFailed' }
+  | { readonly type: 'timeout' | 'helmPending' | 'helmFailed' | 'other' }
 
 const byWebhook = (name: string): Attribution => ({
   // The message does not say whether the webhook is mutating or validating.
@@ -42,6 +42,8 @@ const byMutatingPolicy = (name: string, binding?: string): Attribution => ({
   name,
   ...(binding === undefined ? {} : { binding }),
 })
+
+export const terminatingCrdKind = 'TerminatingCRD'
 
 export type MessagePattern = readonly [RegExp, (match: readonly string[]) => Attribution]
 
@@ -86,6 +88,7 @@ const denialPatterns: readonly MessagePattern[] = [
   [/no PriorityClass with name|the integer value of priority/, () => byPlugin('Priority')],
   [/pod rejected: (?:RuntimeClass|Pod's Overhead|conflict)/, () => byPlugin('RuntimeClass')],
   [/because it is being terminated|this namespace may not be deleted/, () => byPlugin('NamespaceLifecycle')],
+  [/create not allowed while custom resource definition is terminating/, () => byPlugin(terminatingCrdKind)],
   [/^namespaces "[^"]+" not found$/, () => byPlugin('NamespaceLifecycle')],
 ]
 

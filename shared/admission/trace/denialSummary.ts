@@ -4,7 +4,7 @@ import { toUnescapedLine } from '#shared/admission/model/errorText.ts'
 import { explainForbidden } from '#shared/rbac/forbidden.ts'
 import { hiddenText, maskQuotedSecrets } from '#shared/secrets/index.ts'
 import { truncate } from '#shared/text/index.ts'
-import { engineRuleKind } from './attribution.ts'
+import { engineRuleKind, terminatingCrdKind } from './attribution.ts'
 import { type Denial, isMalfunction, readMessage } from './denials.ts'
 
 export interface DenialSummary {
@@ -52,6 +52,7 @@ export function summarizeDenial(denial: Denial, text: string): DenialSummary {
 function describeRule({ attribution: { phase, kind, name, webhook, binding } }: Denial): string {
   if (webhook !== undefined) return `Webhook ${webhook}`
   if (phase === 'authorization') return 'RBAC'
+  if (kind === terminatingCrdKind) return 'Deletion of the CRD'
   if (kind === 'PodSecurity') return 'Pod Security'
   if (kind === engineRuleKind) return `Policy or constraint ${name}`
   if (name === '') return `${kind} admission plugin`
@@ -61,6 +62,8 @@ function describeRule({ attribution: { phase, kind, name, webhook, binding } }: 
 export function describeNextStep(denial: Denial, { message }: DenialSummary): string {
   const { phase, kind } = denial.attribution
   if (phase === 'authorization') return explainForbidden(message)
+  if (kind === terminatingCrdKind)
+    return 'Ask your platform team to finish deleting the CRD and to install it again.'
   if (isMalfunction(denial))
     return 'The rule failed to run, so your manifest may be correct. Send this error to your platform team.'
   if (kind === 'ResourceQuota')

@@ -106,9 +106,16 @@ function parse(original: string): readonly Denial[] {
   })
 }
 
+/** Terraform ends an error with the resource's address and source lines. */
+const terraformTrailerPattern =
+  /(?:^| )(?:with \S{1,512}, )?on \S{1,512}\.(?:tf|tofu)(?:\.json)? line \d.*| ?╵.*/
+
 /** Masks twice: YAML is recognized by its line breaks, and wrapped JSON only without them. */
 export function readMessage(excerpt: string, text: string): string {
-  return maskExcerpt(toUnescapedLine(maskExcerpt(cutAtUnrelatedLine(excerpt), text)), text)
+  return maskExcerpt(
+    toUnescapedLine(maskExcerpt(cutAtUnrelatedLine(excerpt), text)).replace(terraformTrailerPattern, ''),
+    text,
+  )
 }
 
 function findMatches(
@@ -167,9 +174,17 @@ function parseUser(phrase: string): string {
 const objectNamePattern = /"([^"]{1,253})"isforbidden:$/
 /** How `kubectl apply`, Flux and Helm name the object of a failed request, without whitespace. */
 const objectNamespacePattern =
-  /Namespace:"([a-z\d-]{1,63})"|[A-Z]\w{1,63}\/([a-z\d-]{1,63})\/[\w.:-]{1,253}(?:dry-run|apply)failed|object([a-z\d-]{1,63})\/[\w.:/-]{1,573},Kind=/g
+  /Namespace:"([a-z\d-]{1,63})"|[A-Z]\w{1,63}\/([a-z\d-]{1,63})\/[\w.:-]{1,253}(?:dry-run|apply)failed|object([a-z\d-]{1,63})\/[\w.:/-]{1,573},Kind=|newcontentinnamespace([a-z\d-]{1,63})$/g
 /** A command line that was pasted with its output. */
 const namespaceFlagPattern = / (?:-n|--namespace)[ =]([a-z\d-]{1,63})(?= |$)/g
+
+/** The namespace of an error that has no denial. Empty if the text does not name it. */
+export function findNamespace(text: string): string {
+  const line = toUnescapedLine(text)
+  return (
+    lastCapture(line.replaceAll(' ', ''), objectNamespacePattern) || lastCapture(line, namespaceFlagPattern)
+  )
+}
 
 function lastCapture(text: string, pattern: RegExp): string {
   return [...text.matchAll(pattern)].at(-1)?.slice(1).join('') ?? ''

@@ -10,6 +10,7 @@ import { runAuthorization, runPlugins } from './pluginSteps.ts'
 import { checkMutatedMetadata, prepareObject, pruneForStorage, warnOnJobDelete } from './prepare.ts'
 import { createReinvocationState } from './reinvocationTracker.ts'
 import { decodeObject, validateObject, warnIfDeprecated } from './schemaSteps.ts'
+import { rejectTerminatingCrd } from './terminatingCrd.ts'
 import { TraceRun, type TraceRunOptions } from './traceRun.ts'
 import { runValidatingPolicies } from './validatingPolicies.ts'
 import { runValidatingWebhooks } from './validatingWebhooks.ts'
@@ -36,6 +37,7 @@ export function traceRequest(
   if (rejectDryRunConnect(run)) return run.finish()
   decodeObject(run)
   warnOnJobDelete(run)
+  rejectTerminatingCrd(run)
   const decoded = run.object
   runMutatingChain(run)
   checkMutatedMetadata(run, decoded)

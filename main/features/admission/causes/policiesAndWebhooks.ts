@@ -4,6 +4,8 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { type Denial, isMalfunction } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import { at, itemsOf, listAt, textAt } from '#shared/kube/index.ts'
+import { readPolicies } from '../policies.ts'
+import { describeStaleCache, findExistingParameter, isMissingParameterError } from '../staleParameters.ts'
 import { getShortMessage, joinDetails, toLookupResult } from './lookup.ts'
 
 const group = 'admissionregistration.k8s.io'
@@ -21,6 +23,13 @@ export function findPolicyCause(denial: Denial, sources: Sources): DenialCause {
   const rules = matchRules(policy, denial.message)
   const titles = formatNameList(rules.map(({ title }) => title))
   const isBindingError = misconfiguredPart === 'binding' && binding !== ''
+  const inventory = isMissingParameterError(denial.message) ? readPolicies(sources) : null
+  if (
+    inventory?.sources.some(({ state }) => state === 'loading') ||
+    inventory?.bindings.some(({ params }) => params.type === 'loading')
+  )
+    return { state: 'loading', targets: [], note: '' }
+  const parameter = inventory && findExistingParameter(denial, inventory, sources)
   const target: CauseTarget = {
     type: 'policy',
     object: isBindingError ? toLinkedObject(`${kind}Binding`, binding) : toLinkedObject(kind, name),
@@ -30,7 +39,7 @@ export function findPolicyCause(denial: Denial, sources: Sources): DenialCause {
       rules.length > 1 ? `Ambiguous: ${titles} can produce this message` : titles,
       rules.length === 0 && misconfiguredPart === undefined ? 'No current rule matches this message' : '',
       isBindingError ? `Policy ${name}` : binding && `Binding ${binding}`,
-      getShortMessage(denial),
+      parameter ? describeStaleCache(parameter.label) : getShortMessage(denial),
     ),
     selection: {
       policy: isBindingError ? '' : toSelectionId(name),
@@ -57,7 +66,7 @@ function readWebhooks(sources: Sources) {
   return { lists, webhooks }
 }
 
-function toWebhookTarget(
+export function toWebhookTarget(
   { phase, name, webhook }: Record<'phase' | 'name' | 'webhook', string>,
   detail: string,
 ): CauseTarget {
@@ -82,7 +91,10 @@ export function findWebhookCause(denial: Denial, sources: Sources): DenialCause 
   const matches = webhooks.filter(({ webhook }) => webhook === denial.attribution.webhook)
   const [, hint = ''] =
     callErrorHints.find(([pattern]) => isMalfunction(denial) && pattern.test(denial.message)) ?? []
-  const targets = matches.map(entry => toWebhookTarget(entry, joinDetails(hint, getShortMessage(denial))))
+  const detail = denial.compactPhrase.endsWith('doesnotsupportdryrun')
+    ? 'The webhook does not support dry run, because its sideEffects is not None or NoneOnDryRun'
+    : joinDetails(hint, getShortMessage(denial))
+  const targets = matches.map(entry => toWebhookTarget(entry, detail))
   return toLookupResult(`Webhook ${denial.attribution.webhook}`, lists, targets)
 }
 

@@ -12,6 +12,7 @@ import type { CommandTarget } from '#shared/commands/index.ts'
 import type { FailureReport, FindingsView, StreamSource } from '#shared/ipc/index.ts'
 import { getMinorOrNewest } from '#shared/kube/index.ts'
 import type { OpenPortForward } from '../health/certificateProber.ts'
+import { findStaleCacheFailures } from '../staleParameters.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { BackgroundSources } from './backgroundSources.ts'
 import { forgetFailingWebhooks, recordFailingWebhooks } from './failingWebhooks.ts'
@@ -91,6 +92,8 @@ export function openFindings(
       metrics: status,
     }
     await backgroundSlicer.pause()
-    return { view, report: getAdmissionFailures(view, checkInput, options.getCommandTarget()) }
+    const report = getAdmissionFailures(view, checkInput, options.getCommandTarget())
+    const staleCaches = findStaleCacheFailures(background.calls.parameterErrors, checkInput, checkSources)
+    return { view, report: { ...report, failures: [...report.failures, ...staleCaches] } }
   }, applyOptIns)
 }

@@ -4,6 +4,7 @@ import type { EventIndex } from '#shared/admission/health/events.ts'
 import type { CallHistory, CallTarget, Observation } from '#shared/admission/health/types.ts'
 import { parseFailedWebhookName } from '#shared/admission/health/verdict.ts'
 import { type Clock, getOrCreate, Observable, type Unsubscribe } from '#shared/async/index.ts'
+import { isMissingParameterError, type ObservedError } from '../staleParameters.ts'
 import { MetricsPoller } from './metricsPoller.ts'
 import { WarningEventPoller } from './warningEventPoller.ts'
 
@@ -31,6 +32,7 @@ export class ObservedCalls {
   readonly #unsubscribe: Unsubscribe
   readonly #notifyChanged = (): void => this.#version.set(this.#version.get() + 1)
   #refCount = 0
+  #parameterError: ObservedError | undefined
 
   static acquire(
     api: ApiClient,
@@ -63,6 +65,10 @@ export class ObservedCalls {
     this.eventPoller = new WarningEventPoller(api, clock, this.#notifyChanged)
     this.#unsubscribe = api.session.lastError.subscribe(() => {
       const message = api.session.lastError.get()?.message ?? ''
+      if (isMissingParameterError(message)) {
+        this.#parameterError = { message, at: this.#serverTime, namespace: '' }
+        this.#notifyChanged()
+      }
       const name = parseFailedWebhookName(message)
       if (name !== undefined) this.record(name, createObservation('error', clock.now(), message))
     })
@@ -70,6 +76,20 @@ export class ObservedCalls {
 
   get events(): EventIndex {
     return this.eventPoller.events
+  }
+
+  get #serverTime(): number {
+    return this.#clock.now() + (this.#api.session.state.get().clockSkewMs ?? 0)
+  }
+
+  /** Recent "no params found" errors of controllers and of Gatehouse's own requests. */
+  get parameterErrors(): readonly ObservedError[] {
+    const events = (this.events.get('/') ?? [])
+      .filter(({ message }) => isMissingParameterError(message))
+      .map(({ message, at, involvedObject }) => ({ message, at, namespace: involvedObject.ref.namespace }))
+    return [this.#parameterError ?? [], events]
+      .flat()
+      .filter(({ at }) => this.#serverTime - at < maxEventAgeMs)
   }
 
   record(key: string, observation: Observation): void {

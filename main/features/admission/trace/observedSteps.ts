@@ -9,6 +9,7 @@ import { summarizeDenial } from '#shared/admission/trace/denialSummary.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import { findUnknownMutators } from '#shared/admission/trace/possibleDenial.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
+import { describeStaleCache, isMissingParameterError } from '../staleParameters.ts'
 import type { DryRunResponse } from './dryRun.ts'
 
 /** Updates the steps after an allowed dry run, in which every step passed. */
@@ -60,13 +61,10 @@ export function applyDeniedResult(
     // The message is the only explanation of a rule that could not be loaded.
     return [...trace.steps, trace.gaps.length > 0 ? { ...step, reason: getRuleMessage(message) } : step]
   }
-  const wasPredictedValid = code === 422 && candidate.phase === 'schema' && candidate.outcome === 'passed'
-  const possibleMutators = wasPredictedValid ? findUnknownMutators(trace.steps.slice(0, candidateIndex)) : []
-  const hint =
-    possibleMutators.length === 0
-      ? ''
-      : `The manifest passes the validation that Gatehouse checks, so a change by ${possibleMutators.join(' or ')} may have made the object invalid.`
-  if (hint !== '') differences.push(hint)
+  const hint = explainDisagreement(candidate, trace.steps.slice(0, candidateIndex), response)
+  // An unknown mutation that fails a later rule does not contradict the prediction.
+  if (hint !== '' && (candidate.phase === 'schema' || isMissingParameterError(message)))
+    differences.push(hint)
   const steps = trace.steps.map((step, index) => {
     if (index === deniedIndex)
       return { ...markObserved(step, 'denied', `${hint} ${getDenialReason(step, message)}`), status }
@@ -77,6 +75,22 @@ export function applyDeniedResult(
       : { ...step, reason: step.matchReason ?? step.reason, isNotReached: true }
   })
   return deniedIndex >= 0 ? steps : [...steps, createDenialStep(source, status)]
+}
+
+/** Why the API server may deny what the step was predicted to allow. Empty if nothing is known. */
+function explainDisagreement(
+  { phase, outcome, param, webhook }: TraceStep,
+  earlierSteps: readonly TraceStep[],
+  { code, message }: DryRunResponse,
+): string {
+  if (isMissingParameterError(message)) return param ? describeStaleCache(`parameter ${param}`) : ''
+  const mutators = findUnknownMutators(earlierSteps).join(' or ')
+  if (outcome !== 'passed' || mutators === '' || webhook !== undefined) return ''
+  if (phase !== 'schema')
+    return `The manifest passes this check, so ${mutators} may have added what it rejects.`
+  return code === 422
+    ? `The manifest passes the validation that Gatehouse checks, so a change by ${mutators} may have made the object invalid.`
+    : ''
 }
 
 /** A timeout does not show which steps ran. It is attributed to admission only if a webhook was called. */
