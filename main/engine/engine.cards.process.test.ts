@@ -4,6 +4,7 @@ import {
   deployment,
   findNode,
   formatEdges,
+  hoursAgo,
   namespaceMap,
   object,
   objectMap,
@@ -88,7 +89,11 @@ describe('workload cards in the namespace map', () => {
       'progressing',
       [
         ...deployment('web', [running]),
-        { ...service('web', 'web', { type: 'LoadBalancer' }), status: { loadBalancer: {} } },
+        object('Service/web', {
+          metadata: { creationTimestamp: hoursAgo(0) },
+          spec: { type: 'LoadBalancer', selector: { app: 'web' } },
+          status: { loadBalancer: {} },
+        }),
       ],
     ],
   ])('reports the %s health of a collapsed object on its card', async (state, items) => {

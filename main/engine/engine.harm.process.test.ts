@@ -59,3 +59,11 @@ it('has one note and no rows for objects without a status', async () => {
     { error: { message: expect.stringContaining('3 objects with no status') } },
   ])
 })
+
+it('lists a failed Pod that a healthy Pod owns', async () => {
+  const context = await openSnapshot([
+    object('Pod/runner', { spec: podSpec(), status: running }),
+    object('Pod/task', { owner: 'Pod/runner', spec: podSpec(), status: { phase: 'Failed' } }),
+  ])
+  expect(await getProblems(context)).toMatchObject([{ responsibleObject: { name: 'task' } }])
+})

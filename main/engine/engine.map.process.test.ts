@@ -285,8 +285,8 @@ describe('problems', () => {
     ])
   })
 
-  it('lists a workload without a status as unknown', async () => {
-    const context = await openSnapshot([object('Deployment/draft', { spec: { replicas: 1 } })])
+  it('lists a workload with an empty status as unknown', async () => {
+    const context = await openSnapshot([object('Deployment/draft', { status: {}, spec: { replicas: 1 } })])
     expect(await getProblems(context)).toMatchObject([
       { state: 'unknown', responsibleObject: { name: 'draft' } },
     ])

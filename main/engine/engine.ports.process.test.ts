@@ -28,7 +28,7 @@ it('reports a named targetPort that no selected Pod declares', async () => {
 
 it.each([
   ['a declared name', { ports: [{ port: 80, targetPort: 'http' }] }, []],
-  ['an undeclared number', { ports: [{ port: 80, targetPort: 9000 }] }, []],
+  ['an undeclared number', { ports: [{ port: 80, targetPort: 9000 }] }, ['targetPort']],
   ['one unknown name of two', { ports: [typo, { port: 81, targetPort: 'http' }] }, []],
   ['a headless Service', { clusterIP: 'None', ports: [typo] }, []],
   ['another protocol', { ports: [{ port: 80, targetPort: 'http', protocol: 'UDP' }] }, ['targetPort']],

@@ -104,7 +104,8 @@ export class Diagnosis implements RuleContext {
     const { graph } = this.model
     const isFailedJob = resource.kind.key === 'batch/Job' && resource.health.state === 'degraded'
     const owner = resource.symptom?.isFinished || isFailedJob ? graph.ownerOf(resource) : undefined
-    if (owner === undefined) return false
+    // A Pod does not replace the Pods that it owns.
+    if (owner === undefined || owner.kind === podKind) return false
     if (!isFailedJob)
       return (
         owner.podLabels !== null &&

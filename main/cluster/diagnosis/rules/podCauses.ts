@@ -79,6 +79,7 @@ function explainContainers(
 
 /** The topmost owner that has a Pod template, which is where users fix a Pod. */
 export function workloadOf(resource: GraphResource, { model }: RuleContext): GraphResource {
+  if (resource.pod !== null && resource.owners[0]?.kind === resource.kind) return resource
   model.rootOf(resource) // Asks for the owners.
   const isWorkload = (candidate: GraphResource): boolean =>
     candidate !== resource &&
