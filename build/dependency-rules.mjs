@@ -30,7 +30,7 @@ const layers = {
     'charts diff panels yaml',
     'graph problems table',
     'matrix view',
-    'upgrade',
+    'applications upgrade',
     'forecast',
   ],
   'renderer/features': [],

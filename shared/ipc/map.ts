@@ -64,6 +64,18 @@ export interface MapEdge {
   readonly label: string
 }
 
+export interface ApplicationSummary {
+  /** The Flux or Argo CD object, if it lists the objects that it manages. */
+  readonly deployer: ObjectRef | null
+  /** A version or a short commit. Empty if unknown. */
+  readonly version: string
+  /** When the newest workload, ReplicaSet or Helm revision was created. 0 if unknown. */
+  readonly deployedAt: number
+  /** The worst first. Can be fewer than `workloadCount`. */
+  readonly workloads: readonly { readonly object: LinkedObject; readonly state: HealthState | null }[]
+  readonly workloadCount: number
+}
+
 export interface MapGroup {
   readonly id: string
   readonly title: string
@@ -79,6 +91,8 @@ export interface MapGroup {
   readonly edges: readonly MapEdge[]
   /** The number of objects that are not drawn because the group is too large. */
   readonly omitted: number
+  /** Set with the option `summarize`. */
+  readonly summary?: ApplicationSummary
 }
 
 /** How much of the cluster a result covers. */
@@ -199,6 +213,8 @@ const mapOptionsSchema = z.strictObject({
   problemsOnly: z.boolean(),
   /** Shows only this group, expanded. Empty for all groups. */
   group: z.string().max(2048),
+  /** Summarizes the applications in these namespaces instead of drawing them. Empty means all namespaces. */
+  summarize: z.strictObject({ namespaces: z.array(z.string().max(maxNameLengths.namespace)) }).optional(),
 })
 export type MapOptions = z.infer<typeof mapOptionsSchema>
 

@@ -69,12 +69,26 @@ async function measureWindow(
     const before = await measureHeap()
     await app.monitorEventLoop()
     const painted = page.evaluate(() =>
-      window.bench.painted(() => document.querySelector('[data-map-complete="true"]') !== null),
+      window.bench.painted(
+        () =>
+          location.hash.endsWith('/map') &&
+          document.querySelector('[data-view-active] .scroll-page [aria-busy="false"]') !== null,
+      ),
     )
     await kindLink(page, 'Map').click()
     report(
-      `map.${count}.first-paint`,
+      `map.${count}.applications`,
       (await painted) - (await getLastInputTime(page)),
+      'ms',
+      String(maxPaintMs),
+    )
+    const graphPainted = page.evaluate(() =>
+      window.bench.painted(() => document.querySelector('[data-map-complete="true"]') !== null),
+    )
+    await page.getByRole('button', { name: 'Show all objects' }).click()
+    report(
+      `map.${count}.first-paint`,
+      (await graphPainted) - (await getLastInputTime(page)),
       'ms',
       String(maxPaintMs),
     )

@@ -38,6 +38,7 @@ import { truncate } from '#shared/text/index.ts'
 import { type Churn, detectChurn } from './churn.ts'
 import { listConditionErrors } from './conditionErrors.ts'
 import { type ContainerFault, detectContainerFaults } from './containerFaults.ts'
+import { getDeployedRevision } from './deployedRevision.ts'
 import { extractExcerpt } from './excerpt.ts'
 import { extractNetworkSpec } from './networkSpec.ts'
 import { extractFootprint } from './podFootprint.ts'
@@ -102,6 +103,8 @@ export interface GraphResource {
   readonly isFinished: boolean
   /** A revision, host name or size to show beside the name. */
   readonly detail: string
+  /** What a Flux or Argo CD object last applied. */
+  readonly revision?: string
   /** The ready endpoints of an EndpointSlice. A Pod has the same entry in its IPv4 and IPv6 slices. */
   readonly endpoints: readonly string[]
   /** Null for other kinds. */
@@ -242,6 +245,7 @@ export function toGraphResource(
     isFinished:
       /^(Succeeded|Failed)$/.test(textAt(object, 'status', 'phase')) ||
       (kind.key === 'batch/Job' && /^(healthy|degraded)$/.test(health.state ?? '')),
+    revision: getDeployedRevision(kind.group, object),
     detail: truncate(detailOf(kind, object), 100),
     endpoints:
       kind === endpointSliceKind

@@ -37,7 +37,6 @@ export function LeadingBreaks({ label, breaks, ...options }: LeadingBreaksProps)
         <AffectedObjects
           context={options.context}
           problem={{ ...first, chain: first.steps.map(({ object }) => object), podCount: 0 }}
-          limit={first.affected.length}
         />
       </p>
       <RowList label="More problems" rows={renderBreaks(others, options)} />
@@ -54,10 +53,8 @@ function BreakRow(props: BreakProps): ReactNode {
   const line = problem.origin && locate?.(problem.origin)
   return (
     <ProblemRow
-      isCompact
       context={context}
-      // The cards replace the chain of names, which runs in the opposite direction.
-      problem={problem.steps.length > 0 ? { ...problem, chain: [] } : problem}
+      problem={problem}
       status={{ tone: getBreakTone(problem), label: 'Predicted' }}
       actions={line && <Button onPress={line.reveal}>{`Line ${line.line}`}</Button>}
     >

@@ -3,8 +3,11 @@ import { Age, StatusIcon } from '#renderer/components/ui/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { type Cause, healthTone, type LinkedObject } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { AdviceDetails } from './AdviceDetails.tsx'
 import styles from './CauseNotice.module.css'
 import { LinkedMessage } from './LinkedMessage.tsx'
+import { useProblems } from './ProblemWatchers.tsx'
+import { useAdvice } from './useAdvice.ts'
 
 export function objectKey({ kind, namespace, name }: LinkedObject): string {
   return `${kind}/${namespace}/${name}`
@@ -36,9 +39,16 @@ interface CauseNoticeProps {
   readonly affected?: readonly LinkedObject[]
 }
 
-/** Shows the cause of a failure, with a link to the responsible object. */
+/** Shows the cause of a failure, with a link to the responsible object and the fixes. */
 export function CauseNotice({ context, cause, affected }: CauseNoticeProps): ReactNode {
   const tone = healthTone(cause.state) ?? 'unknown'
+  const { responsibleObject } = cause
+  // The problem list has only the worst problems, and no workloads while a large cluster is in the background.
+  const problem = useProblems(context)?.problems.find(({ id }) => id === cause.id)
+  const advice = useAdvice(
+    context,
+    problem ?? { finding: '', chain: [responsibleObject], affected: affected ?? [], ...cause },
+  )
   return (
     <div className={styles.notice} data-tone={tone} role="note" aria-label="Cause">
       <p className={styles.head}>
@@ -71,6 +81,7 @@ export function CauseNotice({ context, cause, affected }: CauseNoticeProps): Rea
             <ObjectName context={context} object={cause.responsibleObject} />
           </p>
         )}
+      <AdviceDetails context={context} state={advice} />
     </div>
   )
 }

@@ -1,6 +1,6 @@
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, type Ref, useState } from 'react'
 import { Age, Icon, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
-import type { ClusterProblem } from '#shared/ipc/index.ts'
+import type { Break, ClusterProblem } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ObjectName, objectKey } from './CauseNotice.tsx'
@@ -9,39 +9,41 @@ import styles from './ProblemRow.module.css'
 
 interface ProblemProps {
   readonly context: ContextId
-  readonly problem: ClusterProblem
+  readonly problem: ClusterProblem | Break
 }
 
 interface ProblemRowProps extends ProblemProps {
   /** The icon, and its text for screen readers. */
   readonly status: { readonly tone: Tone; readonly label: string }
   readonly actions: ReactNode
-  /** Fits the collapsed row on one line, without its objects. */
-  readonly isCompact?: boolean
+  /** Where the problem is. Shown after the title. */
+  readonly subject?: string
+  /** Shown last in the expanded row. */
+  readonly footer?: ReactNode
+  readonly ref?: Ref<HTMLLIElement>
   /** Shown first in the expanded row. */
   readonly children?: ReactNode
 }
 
-const maxCollapsedAffected = 2
-const maxCollapsedChain = 3
-
-/**
- * A row for a current or predicted problem, with its `chain` of causes and the objects it affects. Expanding the row
- * shows the supporting messages (`evidence`) and the suggested fix.
- */
+/** A current or predicted problem on one line. Expanding the row shows its evidence, causes and affected objects. */
 export function ProblemRow({
   context,
   problem,
   status,
   actions,
-  isCompact,
+  subject,
+  footer,
+  ref,
   children,
 }: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
   const { title, detail, since } = problem
-  const [preview] = detail.slice(0, 400).split('\n')
+  const [sentence] = detail.slice(0, 400).split(/\n|\.(?: (?=[A-Z])|$)/)
+  const preview = [subject, !isExpanded && sentence].filter(Boolean).join(' · ')
+  // The steps of a predicted problem replace the chain, which runs in the opposite direction.
+  const chain = 'steps' in problem && problem.steps.length > 0 ? [] : problem.chain
   return (
-    <li className={styles.row}>
+    <li ref={ref} className={styles.row} data-problem={'when' in problem ? 'predicted' : 'current'}>
       <button
         type="button"
         className={styles.toggle}
@@ -51,41 +53,23 @@ export function ProblemRow({
         <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
         <StatusIcon tone={status.tone} />
         <span className="visually-hidden">{`${status.label}: `}</span>
-        <strong className="card-title break-anywhere">{title}</strong>
-        {isCompact && !isExpanded && <span className="fill ellipsis secondary-text">{preview}</span>}
+        <strong className={styles.title}>{title}</strong>
+        <span className="fill ellipsis secondary-text">{preview}</span>
       </button>
       <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
       <span className="action-row">{actions}</span>
-      {!isCompact && !isExpanded && detail !== '' && <p className={styles.preview}>{preview}</p>}
-      <p className={styles.objects} hidden={isCompact && !isExpanded}>
-        <span>
-          {(isExpanded
-            ? problem.chain
-            : problem.chain.toSpliced(1, problem.chain.length - maxCollapsedChain)
-          ).map((object, index) => (
-            <span key={objectKey(object)}>
-              {index > 0 && ' → '}
-              <ObjectName context={context} object={object} />
-              {object.namespace !== '' && ` in ${object.namespace}`}
-            </span>
-          ))}
-        </span>
-        <AffectedObjects
-          context={context}
-          problem={problem}
-          limit={isExpanded ? problem.affected.length : maxCollapsedAffected}
-        />
-      </p>
       {isExpanded && (
         <div className={styles.detail}>
           {children}
-          <LinkedMessage
-            context={context}
-            namespace={problem.affected[0]?.namespace ?? ''}
-            text={detail || (children ? '' : 'Kubernetes reported no further details.')}
-          />
+          <p className="preformatted hide-empty">
+            <LinkedMessage
+              context={context}
+              namespace={problem.affected[0]?.namespace ?? ''}
+              text={detail || (children ? '' : 'Kubernetes reported no further details.')}
+            />
+          </p>
           {problem.evidence.map(({ text, observedAt }) => (
-            <p key={text}>
+            <p key={text} className="preformatted">
               {text}{' '}
               {observedAt > 0 && (
                 <span className="secondary-text tabular">
@@ -94,11 +78,24 @@ export function ProblemRow({
               )}
             </p>
           ))}
+          <p className={styles.objects}>
+            <span>
+              {chain.map((object, index) => (
+                <span key={objectKey(object)}>
+                  {index > 0 && ' → '}
+                  <ObjectName context={context} object={object} />
+                  {object.namespace !== '' && ` in ${object.namespace}`}
+                </span>
+              ))}
+            </span>
+            <AffectedObjects context={context} problem={{ ...problem, chain }} />
+          </p>
           {problem.suggestedFix !== '' && (
             <p>
               <strong>Fix:</strong> {problem.suggestedFix.replaceAll('`', '')}
             </p>
           )}
+          {footer}
         </div>
       )}
     </li>
@@ -106,17 +103,12 @@ export function ProblemRow({
 }
 
 /** The affected objects that are not in the chain. */
-export function AffectedObjects({
-  context,
-  problem,
-  limit,
-}: ProblemProps & { readonly limit: number }): ReactNode {
+export function AffectedObjects({ context, problem }: ProblemProps): ReactNode {
   const { responsibleObject, chain, affected, affectedCount, podCount } = problem
-  const outsideChain = affected.filter(
+  const visible = affected.filter(
     object => !chain.some(chainObject => objectKey(chainObject) === objectKey(object)),
   )
-  const visible = outsideChain.slice(0, limit)
-  const hiddenCount = affectedCount - (affected.length - outsideChain.length) - visible.length
+  const hiddenCount = affectedCount - affected.length
   return (
     <>
       {visible.length > 0 && (

@@ -5,6 +5,7 @@ import type { ClusterProblems } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 const useReportStore = create<ReadonlyMap<ContextId, ClusterProblems | null>>()(() => new Map())
+const useLargeStore = create<ReadonlyMap<ContextId, boolean>>()(() => new Map())
 /** The contexts that have an Overview page open. A context is listed once per open page. */
 const useForegroundStore = create<readonly ContextId[]>()(() => [])
 
@@ -22,6 +23,11 @@ const emptyReport = {
 /** The problems of a context. Null while they are not being checked. */
 export function useProblems(context: ContextId): ClusterProblems | null {
   return useReportStore(state => state.get(context) ?? null)
+}
+
+/** Whether the cluster has too many Pods to be checked in the background. */
+export function useIsLargeCluster(context: ContextId): boolean {
+  return useLargeStore(state => state.get(context) === true)
 }
 
 /** While enabled, checks the context for problems immediately, even if the cluster is very large. */
@@ -65,6 +71,10 @@ function Watcher({ context, isReady, isForeground }: WatcherProps): null {
     isStarted || isForeground ? { context, isBackground: true } : null,
   )
   const isPaused = background.value?.isPaused
+  useEffect(
+    () => useLargeStore.setState(state => new Map(state).set(context, isPaused === true), true),
+    [context, isPaused],
+  )
   const foreground = useStream(
     'graph.problems',
     isPaused && isForeground ? { context, isBackground: false } : null,

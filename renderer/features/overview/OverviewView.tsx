@@ -9,12 +9,10 @@ import { useContextEntry, useSelectedNamespaces, useSettings } from '#renderer/p
 import type { Overview, OverviewSource } from '#shared/ipc/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import { CertificatesCard } from './CertificatesCard.tsx'
-import { getOverviewCaveats } from './caveats.ts'
+import { Health } from './Health.tsx'
 import { NamespaceQuestion } from './NamespaceQuestion.tsx'
 import { NodesCard } from './NodesCard.tsx'
 import styles from './Overview.module.css'
-import { ProblemsCard } from './ProblemsCard.tsx'
-import { RisksCard, useRisks } from './RisksCard.tsx'
 import { ScopeLine } from './ScopeLine.tsx'
 import { ServerCard } from './ServerCard.tsx'
 import { useScopedProblems } from './useScopedProblems.ts'
@@ -28,7 +26,6 @@ export function OverviewView({ context }: ContextProps): ReactNode {
   useForegroundProblems(context, useIsRecentlyVisible())
   const selected = useSelectedNamespaces(context)
   const { report, hiddenCount } = useScopedProblems(context, selected)
-  const risks = useRisks(context, report?.complete === true)
   const { value: overview, error } = useVisibleStream('overview.view', { context, namespaces: [...selected] })
   const namespaceList = useVisibleStream('resources.namespaces', { context }).value
   const controlPlane = useVisibleStream('overview.controlPlane', { context }).value
@@ -47,7 +44,6 @@ export function OverviewView({ context }: ContextProps): ReactNode {
   const readable = workloads.filter(({ source }) => !isForbidden(source))
   const sources = overview === null ? [] : [overview.nodes, ...workloads].map(({ source }) => source)
   const forbidden = sources.flatMap(({ kind, error }) => (error?.kind === 'denied' ? { kind, error } : []))
-  const caveats = getOverviewCaveats([...(report?.unreadable ?? []), ...forbidden], risks.value)
   return (
     <div className={styles.view}>
       {error !== null && <Banner tone="bad">{`Could not load the Overview: ${error.message}`}</Banner>}
@@ -71,15 +67,11 @@ export function OverviewView({ context }: ContextProps): ReactNode {
           />
         )}
         {showsResults && (
-          <>
-            <ProblemsCard
-              context={context}
-              report={report}
-              isScoped={selected.length > 0}
-              caveats={caveats}
-            />
-            <RisksCard context={context} state={risks} namespaces={selected} />
-          </>
+          <Health
+            {...{ context, report, forbidden }}
+            namespaces={selected}
+            takenAt={controlPlane?.takenAt ?? null}
+          />
         )}
         {usage !== null && <CapacityTotals usage={usage} />}
         {overview !== null && (

@@ -1,4 +1,5 @@
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
+import { getWriteDisabledReason } from '#renderer/components/panels/writeAccess.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, OperationType } from '#shared/ipc/index.ts'
 import {
@@ -104,16 +105,6 @@ export function findKind(
     resources?.find(info => info.group === group && info.version === version && info.resource === resource) ??
     null
   )
-}
-
-/** Returns why a context cannot be modified, or null if it can. */
-export function getWriteDisabledReason(entry: ContextEntry | null): string | null {
-  if (entry === null) return 'The context no longer exists.'
-  if (entry.origin === 'snapshot') return 'Snapshots are read-only.'
-  if (entry.readOnlyReason !== undefined) return entry.readOnlyReason
-  return entry.isReadOnly
-    ? `${entry.label} is read-only. To make changes, turn off read-only mode in the context settings.`
-    : null
 }
 
 function getOperationTypes(kind: ResourceInfo): readonly OperationType[] {

@@ -6,6 +6,7 @@ test('finds a release, shows its resources and links to it', async ({ page, open
   const { name, namespace } = realisticFixture.releases.checkout
   await openOverview()
   await openInSidebar(page, 'Map')
+  await page.getByRole('button', { name: 'Show all objects' }).click()
   await expectMapPainted(page)
   await page.keyboard.press('/')
   await page.keyboard.type(name)
@@ -25,6 +26,7 @@ test('finds a release, shows its resources and links to it', async ({ page, open
 test('shows the map to a user limited to one namespace', async ({ page, openOverview }) => {
   await openOverview('team')
   await openInSidebar(page, 'Map')
+  await page.getByRole('button', { name: 'Show all objects' }).click()
   await expectMapPainted(page)
   await expect(
     page.getByRole('button', { name: `Namespace ${realisticFixture.teamNamespace}` }),

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { type Cluster, startProxy } from '../../cluster/harness/index.ts'
 import { sidebar } from '../navigation.ts'
+import { problemRows, toggleRow } from '../overview.ts'
 import { expect, expectAccessible, realisticFixture, test } from '../realistic.ts'
 
 const problemsRegion = (page: Page): Locator => page.getByRole('region', { name: 'Problems' })
@@ -105,8 +106,10 @@ test('Overview reports no problems when healthy, and groups failures by their ca
   await openOverview()
   await expect(problemsRegion(page)).toContainText('No problems found')
   for (const name of ['mailer', 'reports']) await createBrokenDeployment(cluster, 'shop', name)
-  const rows = problemsRegion(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
-  await expect(rows).toHaveText([/PersistentVolumeClaim lost-data not found.*4 Pods/])
+  const rows = problemRows(page)
+  await expect(rows).toHaveText([/lost-data not found.*\+1/])
+  await toggleRow(rows)
+  await expect(rows).toHaveText([/PersistentVolumeClaim lost-data not found.*4 Pods/s])
   await expect(rows.getByRole('link', { name: /^Deployment (mailer|reports)$/ })).toHaveCount(2)
   await expect(sidebar(page).getByRole('link', { name: 'Overview 1 problem' })).toBeVisible()
   await expectAccessible(page)
@@ -156,7 +159,7 @@ test('each open context shows its own problem count, and search covers both', as
   await writeFile(kubeconfig, JSON.stringify(config))
   await open({ kubeconfig })
   await expect(page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^team/ })).toBeVisible()
-  const rows = problemsRegion(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
+  const rows = problemRows(page)
   for (const [name, count] of [
     ['admin', 2],
     ['team', 1],

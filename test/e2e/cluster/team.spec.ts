@@ -1,15 +1,15 @@
 /** The jobs of a developer with `edit` in two namespaces. Each takes at most three actions from Overview. */
+
 import type { Locator, Page } from '@playwright/test'
 import { routes } from '#renderer/routing/routes.ts'
 import { goTo, openInSidebar, sidebar } from '../navigation.ts'
+import { applicationCard, problemRows, recordRequests, toggleRow } from '../overview.ts'
 import { pasteError } from '../pasteError.ts'
 import { enterNamespaces, expect, expectAccessible, test } from '../team.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 const activeView = (page: Page): Locator => page.locator('[data-view-active]')
-const problemRows = (page: Page): Locator =>
-  page.getByRole('list', { name: 'Problems' }).getByRole('listitem')
 const selector = (page: Page): Locator =>
   page.getByRole('banner').getByRole('button', { name: /^Namespaces:/ })
 
@@ -25,6 +25,7 @@ test('gets from the first start to the applications, their problems and a crash'
   page,
   openFirstStart,
 }) => {
+  const requests = recordRequests(page)
   await openFirstStart()
   const question = page.getByRole('region', { name: 'Which namespaces do you work in?' })
 
@@ -44,6 +45,7 @@ test('gets from the first start to the applications, their problems and a crash'
     await expect(problemRows(page).filter({ hasText: 'checkout' })).toHaveCount(1)
     await expect(problemRows(page).filter({ hasText: 'invoices' })).toHaveCount(1)
     await expect(problemRows(page)).toHaveCount(2)
+    await expect(applicationCard(page, /./)).toHaveText([/Failing/, /Failing/])
     await expect(activeView(page).getByRole('button', { name: /not checked$/ })).toHaveCount(1)
     await expect(activeView(page)).not.toContainText(/No permission|limited to/)
     await expectAccessible(page)
@@ -78,7 +80,16 @@ test('gets from the first start to the applications, their problems and a crash'
   })
 
   await test.step('shows why a Pod crashes after one action', async () => {
+    expect(requests('logs.follow')).toEqual([])
+    await toggleRow(problemRows(page))
+    await expect(page.getByRole('region', { name: /^Last log lines/ })).toContainText(
+      'cannot reach the ledger database',
+    )
+    await expect(problemRows(page)).toContainText('Exit code 1')
+    expect(requests('logs.follow')).not.toEqual([])
+    await expectAccessible(page)
     await problemRows(page).getByRole('link', { name: 'Logs' }).click()
+    await expect(page).toHaveURL(/logs/)
     await expect(activeView(page)).toContainText('cannot reach the ledger database')
   })
 })

@@ -182,7 +182,7 @@ test.describe('on a cluster with problems', () => {
         ['k', 0],
       ] as const) {
         await page.keyboard.press(key)
-        await expect(page.getByRole('list', { name: 'Problems' }).getByRole('button').nth(row)).toBeFocused()
+        await expect(page.locator('[data-view-active] [data-problem] > button').nth(row)).toBeFocused()
       }
     })
     await test.step('the sidebar does not truncate long kind names', async () => {

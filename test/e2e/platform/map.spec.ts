@@ -6,6 +6,7 @@ import { platformArchive } from '../../support/platform/upstream.ts'
 import { expectAccessible } from '../fixtures.ts'
 import { detailsPane, expectMapPainted, graph, graphItem } from '../map.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
+import { applicationCard } from '../overview.ts'
 import { expect, test } from '../platform.ts'
 
 test.skip(!existsSync(platformArchive), 'the shared folder has no platform.tar.gz')
@@ -40,8 +41,9 @@ test('shows all Online Boutique resources within three actions from Overview', a
 
   await test.step('action 1: Map shows groups with distinct names', async () => {
     await openInSidebar(page, 'Map')
-    await expectMapPainted(page)
-    const groups = graphItem(page, /\d+ objects?$/)
+    await expect(page.getByRole('textbox', { name: 'Find application' })).toBeVisible()
+    await expect(page.getByRole('list', { name: 'Applications' })).toHaveAttribute('aria-busy', 'false')
+    const groups = applicationCard(page, /./)
     const titles = await groups.locator('[class*=title]').allTextContents()
     expect(titles).toEqual([...new Set(titles)])
     expect(titles).toEqual(expect.arrayContaining(['boutique', 'argocd', 'kube-prometheus (monitoring)']))
@@ -50,14 +52,14 @@ test('shows all Online Boutique resources within three actions from Overview', a
   })
 
   await test.step('action 2: the group shows its twelve services', async () => {
-    await graphItem(page, /^boutique,/).click()
+    await applicationCard(page, /^boutique /).click()
     await expectOnOneScreen()
     await expect(graphItem(page, /^Deployment cartservice, 1\/1, 1 Pod · Service cartservice$/)).toBeVisible()
     await expectAccessible(page)
   })
 
   await test.step('action 3: expanding the workloads shows their related resources', async () => {
-    await detailsPane(page).getByRole('button', { name: 'Expand workloads' }).click()
+    await page.getByRole('button', { name: 'Expand workloads' }).click()
     for (const kind of ['Service', 'ServiceAccount', 'NetworkPolicy', 'ReplicaSet', 'Pod'])
       await expect(graphItem(page, new RegExp(`^${kind}\\b.* adservice`))).toBeInViewport()
   })

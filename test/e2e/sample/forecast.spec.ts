@@ -2,6 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { closeDialogs, goTo, runCommand } from '../navigation.ts'
+import { toggleRow } from '../overview.ts'
 import { showWebhookTable } from '../pipeline.ts'
 import { dialogForecast, sendReview } from '../review.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
@@ -84,7 +85,7 @@ test('shows the risk from a deleted PriorityClass, and the outage of a webhook',
   await goTo(page, 'overview')
   const risk = page.getByRole('list', { name: 'At risk' }).locator('> li', { hasText: 'customer-facing' })
   await expect(risk).toContainText('could not replace')
-  await risk.getByRole('button').press('Enter')
+  await toggleRow(risk)
   await expect(risk.getByRole('link').first()).toBeVisible()
   await expectAccessibleInBothThemes(page)
 

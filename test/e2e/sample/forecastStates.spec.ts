@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises'
 import type { Break, Impact } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { openCaveats } from '../caveats.ts'
@@ -156,9 +157,12 @@ test('folds many breaks, and returns to the parent of a removed field', async ({
 
 test('Overview hides At risk only after a full check finds nothing', async ({ page, open }) => {
   const stream = await scriptStream(page, 'forecast.risks')
-  await open()
+  // The sample cluster has findings, which At risk lists too.
+  const snapshot = test.info().outputPath('namespace.yaml')
+  await writeFile(snapshot, 'apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}')
+  await open({ args: ['--snapshot', snapshot] })
   const card = page.getByRole('region', { name: 'At risk' })
-  await expect(page.getByRole('list', { name: 'Problems' })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Problems' })).toContainText('No problems')
   await expect(card).toContainText('checking…')
   const none = { complete: true, risks: [], gaps: [], notPredicted: [] }
   await stream.send({ ...none, gaps: [gap] })

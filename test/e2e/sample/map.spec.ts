@@ -83,6 +83,7 @@ test('filters and navigates the cluster map', async ({ page, open }) => {
 
   await test.step('the search field and the "Problems only" toggle filter the map', async () => {
     await openInSidebar(page, 'Map')
+    await page.getByRole('button', { name: 'Show all objects' }).click()
     await expectMapPainted(page)
     await expectAccessible(page)
     const healthyGroups = graph(page).getByRole('button', { name: /Healthy, \d+ objects?$/ })
@@ -120,7 +121,7 @@ test('filters and navigates the cluster map', async ({ page, open }) => {
   })
 
   await test.step('a namespace opens its own map, and an object links to its application', async () => {
-    await openMap(page, 'map')
+    await openMap(page, 'map?namespace=')
     await page.getByRole('button', { name: /Group by/ }).click()
     await page.getByRole('option', { name: 'Namespace' }).click()
     await button(page, 'Outline').click()

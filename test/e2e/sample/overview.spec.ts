@@ -2,7 +2,9 @@ import { writeFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { openCaveats } from '../caveats.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
+import { graphItem } from '../map.ts'
 import { openPods, runCommand, sidebar } from '../navigation.ts'
+import { applicationCard, problemRows, recordRequests, toggleRow } from '../overview.ts'
 
 /** Waits until the workloads are loaded, because the counts grow until then. */
 async function waitForOverview(page: Page): Promise<void> {
@@ -87,8 +89,9 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
 
   await test.step('ranks problems and links to their causes', async () => {
     const problems = page.getByRole('region', { name: 'Problems' })
-    const rows = problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')
-    const deniedRow = rows.filter({ hasText: 'ValidatingAdmissionPolicy no-latest-tag' })
+    const rows = problemRows(page)
+    const deniedRow = rows.filter({ hasText: 'no-latest-tag' })
+    await toggleRow(deniedRow)
     await expect(deniedRow.getByRole('link', { name: 'Deployment catalog' })).toBeVisible()
     await expect(
       problems.getByRole('link', { name: /\d+ other findings in the admission configuration/ }),
@@ -100,8 +103,9 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
     await expect(rows.first()).toContainText(/Pod changes are blocked in all namespaces.*Cannot pull image/)
     await expect(page.getByRole('region', { name: 'CPU of all nodes' })).toBeVisible()
 
-    const showAll = problems.getByRole('button', { name: 'Show all' })
-    if (await showAll.isVisible()) await showAll.click()
+    const showMore = problems.getByRole('button', { name: /^Show \d+ more/ })
+    while ((await showMore.count()) > 0) await showMore.first().click()
+    await toggleRow(rows.first())
     await expect(rows.filter({ hasText: 'Deployment changes are blocked in payments' })).toHaveCount(1)
     await expect(rows.filter({ hasText: /WebhookConfiguration image-/ })).toHaveCount(1)
     await expect(rows.filter({ hasText: 'CA bundle expires soon' })).toHaveCount(1)
@@ -119,7 +123,7 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
     await page.reload()
     await expect(contextButton).toHaveAttribute('aria-description', count)
 
-    await deniedRow.getByRole('button').press('Enter')
+    await toggleRow(deniedRow)
     await expect(deniedRow).toContainText('images must have a tag other than latest')
     await expectAccessible(page)
     await deniedRow.getByRole('link', { name: 'ValidatingAdmissionPolicy no-latest-tag' }).click()
@@ -127,7 +131,7 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
   })
 })
 
-test('shows ten problems until Show all is clicked, and reports the total count', async ({ page, open }) => {
+test('shows ten problems until more are requested, and reports the total count', async ({ page, open }) => {
   const items = Array.from({ length: 110 }, (_, index) => ({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -140,12 +144,28 @@ test('shows ten problems until Show all is clicked, and reports the total count'
   }))
   const snapshot = test.info().outputPath('pods.json')
   await writeFile(snapshot, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+  const requests = recordRequests(page)
   await open({ args: ['--snapshot', snapshot] })
   const problems = page.getByRole('region', { name: 'Problems' })
-  const rows = problems.getByRole('list', { name: 'Problems' }).getByRole('listitem')
-  await expect(problems).toContainText('Showing 10 of 110.')
+  const rows = problemRows(page)
+  await expect(problems).toContainText('Showing the worst 100.')
   await expect(rows).toHaveCount(10)
-  await problems.getByRole('button', { name: 'Show all' }).click()
+  await problems.getByRole('button', { name: 'Show 90 more' }).click()
   await expect(rows).toHaveCount(100)
+  // Only the rows on the screen look for a fix.
+  await expect.poll(() => requests('fixes.advise').length).toBeGreaterThan(10)
+  expect(requests('fixes.advise').length).toBeLessThan(40)
   await expect(sidebar(page).getByRole('link', { name: 'Overview 110 problems' })).toBeVisible()
+})
+
+test('an application opens as a tree, from Overview and from Map', async ({ page, open }) => {
+  await open()
+  await expect(applicationCard(page, /./).first()).toContainText('Failing')
+  await expect(page.getByRole('list', { name: 'Applications' })).toHaveAttribute('aria-busy', 'false')
+  await applicationCard(page, /^catalog /).press('Enter')
+  await expect(graphItem(page, /^ReplicaSet/).first()).toBeVisible()
+  await page.getByRole('button', { name: 'All applications' }).click()
+  await page.getByRole('textbox', { name: 'Find application' }).fill('cart-store')
+  await expect(applicationCard(page, /./)).toHaveCount(1)
+  await expectAccessible(page)
 })

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, sectionTabs } from '../navigation.ts'
+import { toggleRow } from '../overview.ts'
 
 const rows = (page: Page): Locator => page.getByRole('grid', { name: 'Changes' }).getByRole('row')
 
@@ -21,7 +22,8 @@ test('shows what changed and which tool changed it', async ({ page, open }) => {
   await test.step('a problem links to the changes to its objects before it began', async () => {
     await goTo(page, 'overview')
     const problem = page.getByRole('listitem').filter({ hasText: 'Pod changes are blocked' })
-    await problem.getByRole('link', { name: 'Changes' }).click()
+    await toggleRow(problem)
+    await problem.getByRole('link', { name: 'What changed' }).click()
     await expect(rows(page).filter({ hasText: 'Deployment' })).toHaveText([/image-verifier:0\.4\.0-rc1/])
     await page.getByRole('button', { name: 'Show all changes' }).click()
     await expect(rows(page).filter({ hasText: 'feature-flags' })).toBeVisible()

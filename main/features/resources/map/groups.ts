@@ -145,7 +145,7 @@ export function getApplicationGroup(resource: GraphResource, graph: ResourceGrap
 }
 
 /** GitOps objects start their own group, even if an ApplicationSet or another object owns them. */
-function isGitOpsObject({ kind }: GraphResource): boolean {
+export function isGitOpsObject({ kind }: GraphResource): boolean {
   return (
     kind.key === 'argoproj.io/Application' ||
     kind.group === 'helm.toolkit.fluxcd.io' ||

@@ -8,6 +8,7 @@ import { drawObjectMap } from './objectMap.ts'
 import { type MapContent, ScopeMap } from './scopeMap.ts'
 
 const intervalMs = 100
+const summaryIntervalMs = 500
 
 export function createMapHandlers(deps: DiagnosisDependencies): Pick<HandlersOf<'graph'>, 'graph.map'> {
   return {
@@ -18,7 +19,7 @@ export function createMapHandlers(deps: DiagnosisDependencies): Pick<HandlersOf<
       const stream = watchDiagnosis<MapContent, MapOptions>(deps, {
         context,
         notify,
-        intervalMs,
+        intervalMs: options.summarize ? summaryIntervalMs : intervalMs,
         createQuery: liveModel =>
           scope.type === 'object'
             ? {

@@ -15,6 +15,7 @@ import {
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { LoadStatus, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/index.ts'
 import type { Failure, HealthState } from '#shared/kinds/index.ts'
+import { findReleaseTimes, isApplication, summarizeApplication } from './applicationSummary.ts'
 import type { Group } from './groupNames.ts'
 import { Grouping, getApplicationGroup, getNamespaceGroup } from './groups.ts'
 import { MapBuilder } from './mapBuilder.ts'
@@ -76,6 +77,7 @@ export class ScopeMap implements DiagnosisQuery<MapContent> {
     const entries: GroupEntry[] = []
     for (const [group, subgroups] of selectGroups(grouping, mapOptions.group)) {
       if (mapOptions.find !== '' && backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
+      if (mapOptions.summarize && !isApplication(subgroups, mapOptions.summarize.namespaces)) continue
       const isRelease = group.application?.source === 'Helm release'
       const releaseFailure = isRelease
         ? diagnosis.rootCauses.failureOf(`/HelmRelease|${group.namespace}/${group.application?.name}`)
@@ -88,6 +90,9 @@ export class ScopeMap implements DiagnosisQuery<MapContent> {
       if (matchesFilters(entry, mapOptions, model.graph, keepVisible)) entries.push(entry)
     }
     const visible = this.#arrange(entries, mapOptions, this.#liveModel.isComplete)
+    const counts = { omittedGroups: entries.length - visible.length, objectCount: grouping.memberCount }
+    if (mapOptions.summarize)
+      return { groups: await summarize(visible, diagnosis, mapOptions), ...counts, notices: [] }
     const groups: MapGroup[] = []
     const notices: string[] = []
     let remainingNodes = maxNodes
@@ -121,12 +126,7 @@ export class ScopeMap implements DiagnosisQuery<MapContent> {
       groups.push(toMapGroup(entry, diagram, mapOptions, Math.max(remainingNodes, minNodesPerGroup)))
       remainingNodes -= groups.at(-1)?.nodes.length ?? 0
     }
-    return {
-      groups,
-      omittedGroups: entries.length - visible.length,
-      objectCount: grouping.memberCount,
-      notices,
-    }
+    return { groups, ...counts, notices }
   }
 
   #createGroupings(graph: IndexedGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
@@ -166,6 +166,30 @@ export class ScopeMap implements DiagnosisQuery<MapContent> {
     const { ranks } = this.#layout
     for (const { group } of visible) if (!ranks.has(group.id)) ranks.set(group.id, ranks.size)
     return visible.sort((a, b) => (ranks.get(a.group.id) ?? 0) - (ranks.get(b.group.id) ?? 0))
+  }
+}
+
+async function summarize(
+  entries: readonly GroupEntry[],
+  diagnosis: Diagnosis,
+  options: MapOptions,
+): Promise<readonly MapGroup[]> {
+  const releaseTimes = findReleaseTimes(diagnosis.model.graph)
+  const groups: MapGroup[] = []
+  for (const entry of entries) {
+    if (backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
+    const summary = summarizeApplication(entry.subgroups, diagnosis, releaseTimes.get(entry.group.id))
+    groups.push({ ...toMapGroup(entry, null, options, 0), summary })
+  }
+  return groups
+}
+
+/** The map of one small application starts as a full tree. */
+function expandWorkloads(options: MapOptions, workloads: ReadonlySet<string>): MapOptions {
+  if (options.group === '' || workloads.size > expandAllThreshold) return options
+  return {
+    ...options,
+    expanded: [...options.expanded, ...workloads].filter(id => !options.collapsed.includes(id)),
   }
 }
 
@@ -271,7 +295,10 @@ function toMapGroup(
     count: subgroups.reduce((sum, { members }) => sum + members.size, 0),
     state: problem ?? getBaseState(subgroups),
     isExpanded: diagram !== null,
-    ...(diagram?.canvas.finish(options, maxVisible) ?? { nodes: [], edges: [] }),
+    ...(diagram?.canvas.finish(expandWorkloads(options, diagram.canvas.workloads), maxVisible) ?? {
+      nodes: [],
+      edges: [],
+    }),
     omitted: diagram?.canvas.omittedCount ?? 0,
   }
 }

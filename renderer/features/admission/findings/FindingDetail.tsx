@@ -6,8 +6,8 @@ import { formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { FindingObject, FindingRow } from '#shared/admission/findings/types.ts'
 import { CodeText } from '../detail/CodeText.tsx'
+import { FindingFix } from './FindingFix.tsx'
 import styles from './Findings.module.css'
-import { FixLines } from './FixLines.tsx'
 import { getFindingTargetName, getSeverityTone, severityLabels } from './findingsModel.ts'
 
 export interface FindingDetailProps extends ContextProps {
@@ -19,7 +19,7 @@ export interface FindingDetailProps extends ContextProps {
 /** Shows a finding's evidence, objects, impact and fix. */
 export function FindingDetail({ context, row, selectedKey }: FindingDetailProps) {
   const finding = row.members.find(({ key }) => key === selectedKey) ?? row
-  const { id, severity, title, evidence, objects, impact, fix } = finding
+  const { id, severity, title, evidence, objects, impact } = finding
   const checkText = Object.hasOwn(checkTexts, id) ? checkTexts[id] : null
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
@@ -66,10 +66,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
         </p>
       </Section>
       <Section title="How to fix" actions={<ReviewCrdButton context={context} finding={finding} />}>
-        <p className={styles.paragraph}>
-          <CodeText>{fix.description}</CodeText>
-        </p>
-        {fix.diff !== undefined && <FixLines key={finding.key} context={context} diff={fix.diff} />}
+        <FindingFix key={finding.key} context={context} finding={finding} />
       </Section>
       <Section
         title="About this check"

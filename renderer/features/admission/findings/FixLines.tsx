@@ -1,13 +1,20 @@
 import { useMemo, useState } from 'react'
+import { FixButton } from '#renderer/components/problems/FixButton.tsx'
 import { Button, copyText, ScrollRegion } from '#renderer/components/ui/index.ts'
 import type { FixDiff } from '#shared/admission/findings/types.ts'
+import type { FixAction } from '#shared/ipc/index.ts'
 import { type ContextId, namespacedName } from '#shared/kube/index.ts'
 import styles from './FixLines.module.css'
-import { ReviewFixButton } from './ReviewFixButton.tsx'
 import { computeTextDiff, foldUnchangedLines, formatTextDiff, type TextDiffLine } from './textDiff.ts'
 
+interface FixLinesProps {
+  readonly context: ContextId
+  readonly diff: FixDiff
+  readonly isPrimary: boolean
+}
+
 /** Shows a suggested fix as a YAML diff that can be copied. */
-export function FixLines({ context, diff }: { readonly context: ContextId; readonly diff: FixDiff }) {
+export function FixLines({ context, diff, isPrimary }: FixLinesProps) {
   const [isExpanded, setIsExpanded] = useState(false)
   const { object, before, after } = diff
   const lines = useMemo(() => computeTextDiff(before, after), [before, after])
@@ -25,7 +32,11 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
           {name}
           {isNew && ' · new object'}
         </span>
-        <ReviewFixButton context={context} diff={diff} />
+        <FixButton
+          context={context}
+          fix={{ label: 'Review fix', title: name, action: toAction(diff), command: '' }}
+          isPrimary={isPrimary}
+        />
         {!isNew && <Button onPress={copyDiff}>Copy diff</Button>}
         <Button onPress={() => void copyText(JSON.stringify(diff.operations, null, 2), 'the JSON patch')}>
           Copy JSON patch
@@ -54,6 +65,12 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
       </p>
     </div>
   )
+}
+
+function toAction({ object: { kind, ref }, operations }: FixDiff): FixAction {
+  const root = operations.find(({ path }) => path === '')
+  if (root === undefined) return { type: 'patch', kind, ref, operations }
+  return { type: 'create', manifest: JSON.stringify(root.value, null, 2), needsInput: false }
 }
 
 const signs = { same: ' ', removed: '−', added: '+' } as const

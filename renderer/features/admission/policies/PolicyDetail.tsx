@@ -1,6 +1,8 @@
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { showRollout } from '#renderer/components/panels/rollout.ts'
+import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
+import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { Banner, Button, DefinitionList, ScrollRegion, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
@@ -9,6 +11,7 @@ import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { type AdmissionQuery, navigate, urlFor } from '#renderer/routing/index.ts'
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
+import type { LinkedObject } from '#shared/kinds/index.ts'
 import { toResource } from '#shared/kube/index.ts'
 import { actionsOf } from '#shared/policy/catalog/catalog.ts'
 import { isActionable } from '#shared/policy/catalog/enforcement.ts'
@@ -57,6 +60,7 @@ export function PolicyDetail({ context, row, namespaces, audit, selection }: Pol
         {policy.bindings.length > 0 && (
           <PolicyGraph key={row.key} name={row.shortName} {...{ context, policy, namespaces, audit }} />
         )}
+        <Malfunctions context={context} policy={policy} />
         <Problems row={row} />
         <div className={styles.columns}>
           <div className={styles.rules}>
@@ -86,6 +90,27 @@ export function PolicyDetail({ context, row, namespaces, audit, selection }: Pol
       </ScrollRegion>
     </>
   )
+}
+
+const maxMalfunctions = 3
+
+/** Overview's problems in which the policy or a binding is broken, with the same fixes. */
+function Malfunctions({ context, policy }: ContextProps & { readonly policy: CatalogPolicy }): ReactNode {
+  const refs = [policy, ...policy.bindings].flatMap(({ ref }) => ref ?? [])
+  const isOwn = ({ ref }: LinkedObject): boolean =>
+    refs.some(
+      own =>
+        own.name === ref?.name &&
+        own.namespace === ref.namespace &&
+        own.resource.resource === ref.resource.resource,
+    )
+  return useProblems(context)
+    ?.problems.filter(
+      ({ finding, blocksRequests, chain, affected }) =>
+        (blocksRequests || finding !== '') && [...chain, ...affected].some(isOwn),
+    )
+    .slice(0, maxMalfunctions)
+    .map(problem => <CauseNotice key={problem.id} context={context} cause={problem} />)
 }
 
 /** Problems that need action are banners. The graph and the rules already show the others. */

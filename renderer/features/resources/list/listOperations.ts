@@ -1,9 +1,10 @@
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
+import { getWriteDisabledReason } from '#renderer/components/panels/writeAccess.ts'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import { findContextEntry } from '#renderer/platform/live/index.ts'
 import type { Operation, Row } from '#shared/ipc/index.ts'
-import { getWriteDisabledReason, type OperationAction } from '../operationActions.ts'
+import type { OperationAction } from '../operationActions.ts'
 import type { ListModel } from './listModel.ts'
 import { getRowOperations } from './rowOperations.ts'
 

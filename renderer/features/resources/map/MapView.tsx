@@ -5,6 +5,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useNamespaces, useSelectedNamespaces } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { MapGroup, ResourceMap } from '#shared/ipc/index.ts'
+import { Applications } from './Applications.tsx'
 import styles from './Map.module.css'
 import { MapPane } from './MapPane.tsx'
 import type { MapFilter } from './useResourceMap.ts'
@@ -22,7 +23,7 @@ const groupByOptions = [
   { id: 'namespace', label: 'Namespace' },
 ]
 
-/** A graph of the objects in a namespace, or in the whole cluster, and their relationships. */
+/** The applications, or a graph of the application, namespace or cluster that the URL selects. */
 export function MapView({ context, namespace: urlNamespace, group }: MapViewProps): ReactNode {
   const selected = useSelectedNamespaces(context)
   const namespace = urlNamespace ?? (selected.length === 1 ? (selected[0] ?? '') : '')
@@ -37,6 +38,8 @@ export function MapView({ context, namespace: urlNamespace, group }: MapViewProp
     return groupNamespace === '' || groupNamespace === namespace ? null : urlFor.map(context, groupNamespace)
   }
   const showAll = () => navigate(urlFor.map(context, urlNamespace))
+  if (urlNamespace === null && group === '')
+    return <Applications context={context} graphUrl={urlFor.map(context, namespace)} />
   const toolbar = (
     <>
       <NamespacePicker context={context} value={namespace} />

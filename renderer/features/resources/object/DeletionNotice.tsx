@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react'
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
+import { getWriteDisabledReason } from '#renderer/components/panels/writeAccess.ts'
 import { Age, announce, Banner, Button, Consequences, ScrollRegion } from '#renderer/components/ui/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
-import { getWriteDisabledReason } from '../operationActions.ts'
 import { useCurrentObject } from './currentObject.ts'
 import styles from './Object.module.css'
 

@@ -1,13 +1,10 @@
-import type { ReactNode } from 'react'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
-import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useSelectedNamespaces, withClusterScope } from '#renderer/platform/live/index.ts'
-import { urlFor } from '#renderer/routing/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { CardLink } from './Card.tsx'
 
-/** Links to the violations in the selected namespaces. Renders nothing if there are no violations. */
-export function ViolationsRow({ context }: ContextProps): ReactNode {
+/** Describes the violations in the selected namespaces. Null if there are none. */
+export function useViolationCount(context: ContextId): string | null {
   const namespaces = withClusterScope(useSelectedNamespaces(context))
   const summary = useVisibleStream('violations.summary', { context, namespaces }).value
   const counts = summary?.counts.filter(({ count }) => count > 0) ?? []
@@ -17,9 +14,5 @@ export function ViolationsRow({ context }: ContextProps): ReactNode {
   const policyCount = new Set(counts.map(({ kind, namespace, policy }) => `${kind}/${namespace}/${policy}`))
     .size
   const text = `${pluralize(total, 'violation')} of ${pluralize(policyCount, 'policy', 'policies')}`
-  return (
-    <p className="wrapping-row hint-text">
-      <CardLink to={urlFor.audit(context)}>{isPartial ? `At least ${text}` : text}</CardLink>
-    </p>
-  )
+  return isPartial ? `At least ${text}` : text
 }

@@ -1,0 +1,14 @@
+import { type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+
+/** The short commit or the chart version that Flux or Argo CD last applied. Empty for other API groups. */
+export function getDeployedRevision(group: string, object: KubeObject): string {
+  if (group !== 'argoproj.io' && !group.endsWith('.fluxcd.io')) return ''
+  // Argo CD appends to its history, and Flux prepends. `status.sync.revision` is only what Argo CD compared with.
+  const history = listAt(object, 'status', 'history')
+  const isSynced = textAt(object, 'status', 'sync', 'status') === 'Synced'
+  const revision =
+    textAt(object, 'status', 'lastAppliedRevision') ||
+    textAt(history[0], 'chartVersion') ||
+    (isSynced ? textAt(object, 'status', 'sync', 'revision') : textAt(history.at(-1), 'revision'))
+  return /([0-9a-f]{7})[0-9a-f]{33}/.exec(revision)?.[1] ?? revision.slice(0, 40)
+}

@@ -1,0 +1,96 @@
+/** What the card of an application shows. */
+import { type Diagnosis, severityOf, worstOf } from '#main/cluster/diagnosis/index.ts'
+import {
+  type GraphResource,
+  internKind,
+  podKind,
+  type ResourceGraph,
+  refOf,
+  secretKind,
+  toLinkedObject,
+} from '#main/cluster/model/index.ts'
+import type { ApplicationSummary } from '#shared/ipc/index.ts'
+import { applicationGroupId, type HealthState, kinds } from '#shared/kinds/index.ts'
+import type { Group } from './groupNames.ts'
+import { isGitOpsObject } from './groups.ts'
+
+const maxWorkloads = 50
+/** Without these, a workload's own status does not show that it works. */
+const requiredKinds = [podKind, internKind(kinds.service)]
+
+/** Whether the groups have a workload or a GitOps object in one of the namespaces. Empty means all. */
+export function isApplication(groups: readonly Group[], namespaces: readonly string[]): boolean {
+  for (const { members } of groups)
+    for (const resource of members.values())
+      if (
+        (resource.podLabels !== null || isGitOpsObject(resource)) &&
+        (namespaces.length === 0 || namespaces.includes(resource.namespace))
+      )
+        return true
+  return false
+}
+
+/** The time of the latest revision of each Helm release, by group ID. */
+export function findReleaseTimes(graph: ResourceGraph): ReadonlyMap<string, number> {
+  const times = new Map<string, number>()
+  for (const { labels, application, created } of graph.ofKind(secretKind)) {
+    if (labels.owner !== 'helm' || application === null) continue
+    const id = applicationGroupId(application)
+    times.set(id, Math.max(created, times.get(id) ?? 0))
+  }
+  return times
+}
+
+export function summarizeApplication(
+  groups: readonly Group[],
+  diagnosis: Diagnosis,
+  releasedAt = 0,
+): ApplicationSummary {
+  const { graph } = diagnosis.model
+  const workloads: GraphResource[] = []
+  let deployer: GraphResource | undefined
+  let deployedAt = releasedAt
+  for (const { members } of groups)
+    for (const resource of members.values()) {
+      if (isGitOpsObject(resource)) deployer = resource
+      if (resource.podLabels === null) continue
+      if (!graph.ownerOf(resource)?.podLabels && !diagnosis.isSuperseded(resource)) workloads.push(resource)
+      // Controllers create Pods and Jobs without a deploy.
+      if (resource.kind !== podKind && resource.kind.kind !== 'Job')
+        deployedAt = Math.max(deployedAt, resource.created)
+    }
+  return {
+    deployer: deployer?.links.some(({ relation }) => relation === 'manages') ? refOf(deployer) : null,
+    version: deployer?.revision || findVersion(workloads),
+    deployedAt,
+    workloadCount: workloads.length,
+    workloads: workloads
+      .map(workload => ({ object: toLinkedObject(workload), state: stateOf(workload, diagnosis) }))
+      .sort((a, b) => severityOf(b.state) - severityOf(a.state))
+      .slice(0, maxWorkloads),
+  }
+}
+
+function stateOf(workload: GraphResource, diagnosis: Diagnosis): HealthState | null {
+  const isUnchecked = requiredKinds.some(
+    kind => diagnosis.model.require(kind, workload.namespace) === 'unreadable',
+  )
+  return worstOf(
+    workload.health.state,
+    diagnosis.causeOf(workload)?.state ?? (isUnchecked ? 'unknown' : null),
+  )
+}
+
+/** The application version or chart version that all workloads agree on. */
+function findVersion(workloads: readonly GraphResource[]): string {
+  const getCommonLabel = (key: string): string => {
+    const [value = '', ...others] = new Set(
+      workloads.map(({ labels, podLabels }) => labels[key] ?? podLabels?.[key]),
+    )
+    return others.length === 0 ? value : ''
+  }
+  return (
+    getCommonLabel('app.kubernetes.io/version') ||
+    (/-(v?\d+\.\d.*)$/.exec(getCommonLabel('helm.sh/chart'))?.[1] ?? '')
+  )
+}

@@ -1,0 +1,61 @@
+import { openOperation } from '#renderer/components/panels/operationDialog.ts'
+import { openEditor, openReview } from '#renderer/components/panels/review.ts'
+import { engine } from '#renderer/platform/bridge/index.ts'
+import type { Discovery, FixAction } from '#shared/ipc/index.ts'
+import { type ContextId, type ObjectRef, parseApiVersion, textAt, toRef } from '#shared/kube/index.ts'
+
+/** Opens the review or the editor. Nothing is written until the user confirms. @throws AppError */
+export async function startFix(context: ContextId, action: FixAction): Promise<void> {
+  if (action.type === 'delete') return openOperation({ type: 'delete', context, targets: [action.ref] })
+  if (action.type === 'edit') return openEditor({ context, ref: action.ref })
+  if (action.type === 'patch') {
+    const { kind, ref, operations } = action
+    return openReview(
+      await engine.call('writes.planPatch', { context, kind, ref, patch: JSON.stringify(operations) }),
+    )
+  }
+  const text = action.manifest
+  const { kind, namespace } = await identify(text)
+  const options = { namespace, fieldValidation: 'Strict' } as const
+  if (action.needsInput)
+    return openEditor({
+      context,
+      ref: null,
+      text,
+      title: `New ${kind}`,
+      choices: { name: 'create', ...options },
+    })
+  const method = { type: 'create' } as const
+  openReview(await engine.call('writes.plan', { context, text, draft: null, method, leave: [], ...options }))
+}
+
+/** Names the permission that a fix needs and the user lacks. Null unless the API server denied it. */
+export async function describeMissingPermission(
+  context: ContextId,
+  action: FixAction,
+  discovery: Discovery | null,
+): Promise<string | null> {
+  const ref = action.type === 'create' ? await findCollection(action.manifest, discovery) : action.ref
+  if (ref === null) return null
+  const { namespace, name } = ref
+  const { group, resource } = ref.resource
+  const verbs = action.type === 'edit' ? ['patch', 'update'] : [action.type]
+  const checks = verbs.map(verb => ({ verb, group, resource, subresource: '', namespace, name }))
+  const results = await engine.call('tables.access', { context, checks })
+  if (results.some(isAllowed => isAllowed !== false)) return null
+  return `You do not have permission to ${verbs[0]} ${resource} in ${namespace || 'this cluster'}. Send this fix to your platform team.`
+}
+
+async function findCollection(manifest: string, discovery: Discovery | null): Promise<ObjectRef | null> {
+  const { group, kind, namespace } = await identify(manifest)
+  const info = discovery?.resources.find(item => item.group === group && item.kind === kind)
+  return info === undefined ? null : toRef(info, namespace, '')
+}
+
+async function identify(manifest: string): Promise<Record<'group' | 'kind' | 'namespace', string>> {
+  // The parser is too large to load with Overview.
+  const { parseDocument } = await import('yaml')
+  const object: unknown = parseDocument(manifest).toJS()
+  const { group } = parseApiVersion(textAt(object, 'apiVersion'))
+  return { group, kind: textAt(object, 'kind'), namespace: textAt(object, 'metadata', 'namespace') }
+}

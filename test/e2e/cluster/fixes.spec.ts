@@ -1,0 +1,152 @@
+/** From a problem on Overview to its reviewed fix, on a real API server. */
+import type { Locator, Page } from '@playwright/test'
+import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
+import { expect, expectAccessible, test } from '../fixtures.ts'
+import { goTo, openInSidebar } from '../navigation.ts'
+import { applicationCard, problemRows, toggleRow } from '../overview.ts'
+import { sendReview } from '../review.ts'
+import { expectAccessibleInBothThemes } from '../themes.ts'
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
+
+const backend = (name: string): string => `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}, namespace: default, labels: {app.kubernetes.io/instance: ${name}, app.kubernetes.io/version: 1.4.0}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec: {containers: [{name: app, image: "registry.example.com/${name}:1.4.0"}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: ${name}, namespace: default, labels: {app.kubernetes.io/instance: ${name}}}
+spec: {selector: {app: ${name}x}, ports: [{port: 443}]}
+---`
+
+const faults = `${backend('storefront')}${backend('route-guard')}
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: storefront, namespace: default}
+spec: {defaultBackend: {service: {name: storefront, port: {number: 443}}}}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: route-guard}
+webhooks:
+  - name: routes.example.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    clientConfig: {service: {name: route-guard, namespace: default}}
+    rules: [{apiGroups: [networking.k8s.io], apiVersions: [v1], operations: [UPDATE], resources: [ingresses]}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: schedules}
+spec:
+  paramKind: {apiVersion: v1, kind: ConfigMap}
+  matchConstraints:
+    resourceRules: [{apiGroups: [batch], apiVersions: [v1], operations: [CREATE], resources: [cronjobs]}]
+  validations: [{expression: "object.spec.schedule != params.data.forbidden"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: schedules}
+spec:
+  policyName: schedules
+  validationActions: [Deny]
+  paramRef: {name: schedule-rules, namespace: default, parameterNotFoundAction: Deny}
+`
+
+let cluster: Cluster
+test.beforeAll(async () => {
+  cluster = await startCluster()
+  await cluster.apply(faults)
+  await cluster.kubectl(['create', 'clusterrolebinding', 'viewer', '--clusterrole=view', '--user=team'])
+  await cluster.kubectl(['wait', 'deployment', '--all', '--for=condition=Available'])
+})
+test.afterAll(() => cluster.stop())
+
+const fixButton = (scope: Page | Locator): Locator => scope.getByRole('button', { name: 'Fix selector…' })
+const outage = (page: Page): Locator => problemRows(page).filter({ hasText: 'storefront' })
+const openContext = (page: Page): Promise<void> =>
+  page
+    .getByRole('grid', { name: 'Contexts' })
+    .getByRole('row', { name: /127\.0\.0\.1/ })
+    .dblclick()
+const readSelector = async (): Promise<string> =>
+  (await cluster.kubectl(['get', 'service', 'storefront', '-o=jsonpath={.spec.selector.app}'])).stdout
+
+test('shows what is broken and why, then applies and undoes the fix', async ({ page, open }) => {
+  await open({ kubeconfig: cluster.userKubeconfig('admin') })
+  await openContext(page)
+
+  await test.step('groups the problems by harm, without any action', async () => {
+    await expect(page.getByRole('list', { name: 'Blocked' })).toContainText(/Ingress.*route-guard/)
+    await expect(page.getByRole('list', { name: 'Down' })).toContainText('storefront')
+    await expect(fixButton(outage(page))).toBeVisible()
+    await expect(outage(page).getByRole('button')).toHaveCount(2)
+    await expect(applicationCard(page, /^route-guard Failing.*1\.4\.0/)).toBeVisible()
+    await expect(page.getByRole('region', { name: 'Time axis' }).getByRole('link').first()).toBeVisible()
+  })
+
+  await test.step('applies the fix by keyboard, after its review', async () => {
+    await toggleRow(outage(page))
+    await expect(outage(page)).toContainText(/storefrontx.*Predicted to resolve/s)
+    await expectAccessibleInBothThemes(page)
+    await page.keyboard.press('Tab')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('dialog')).toContainText('spec.selector.app')
+    expect(await readSelector()).toBe('storefrontx')
+    await sendReview(page)
+    await expect(outage(page)).toHaveCount(0)
+    expect(await readSelector()).toBe('storefront')
+  })
+
+  await test.step('undoes the fix', async () => {
+    await page.getByRole('list', { name: 'Results' }).getByRole('button', { name: /^Undo/ }).press('Enter')
+    await sendReview(page)
+    await expect.poll(readSelector).toBe('storefrontx')
+    await expect(fixButton(outage(page))).toBeVisible()
+  })
+
+  await test.step('Findings, Webhooks, Summary and Policies offer the same fixes', async () => {
+    const row = problemRows(page)
+      .filter({ hasText: 'route-guard' })
+      .filter({ has: fixButton(page) })
+    await toggleRow(row)
+    await row.getByRole('link', { name: 'Finding' }).click()
+    await expect(fixButton(page.getByRole('article'))).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Review fix…' })).toBeHidden()
+    await expectAccessible(page)
+    await openInSidebar(page, 'Webhooks')
+    await expect(fixButton(page.getByRole('region', { name: 'Status' }))).toBeVisible()
+    await goTo(page, 'o/core/v1/services/default/storefront/summary')
+    await expect(fixButton(page.getByRole('tabpanel', { name: 'Summary' }))).toBeVisible()
+    await goTo(page, 'policies?policy=validating/schedules')
+    await page.getByRole('button', { name: 'Create parameter…' }).click()
+    await expect(page.getByRole('textbox', { name: 'Manifest' })).toContainText('schedule-rules')
+  })
+})
+
+for (const [user, args, reason] of [
+  ['team', [], 'permission to patch services in default'],
+  ['admin', ['--read-only'], 'read-only'],
+] as const)
+  test(`offers the fix to copy, and names the reason: ${reason}`, async ({ page, open }) => {
+    await open({ kubeconfig: cluster.userKubeconfig(user), args })
+    await openContext(page)
+    await fixButton(outage(page)).press('Enter')
+    const dialog = page.getByRole('dialog', { name: 'Fix selector' })
+    await expect(dialog).toContainText(reason)
+    await expectAccessible(page)
+    const readClipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText())
+    await dialog.getByRole('button', { name: 'Copy command' }).click()
+    await expect.poll(readClipboard).toMatch(/^kubectl .*patch .*storefront/)
+    await dialog.getByRole('button', { name: 'Copy patch' }).click()
+    await expect.poll(readClipboard).toMatch(/^\[.*\/spec\/selector/)
+    await page.keyboard.press('Escape')
+    await expect(fixButton(outage(page))).toBeFocused()
+    expect(await readSelector()).toBe('storefrontx')
+  })
