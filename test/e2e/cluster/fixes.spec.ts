@@ -130,12 +130,16 @@ test('shows what is broken and why, then applies and undoes the fix', async ({ p
   })
 })
 
-for (const [user, args, reason] of [
-  ['team', [], 'permission to patch services in default'],
-  ['admin', ['--read-only'], 'read-only'],
+for (const [user, reason] of [
+  ['team', 'permission to patch services in default'],
+  ['admin', 'read-only'],
 ] as const)
   test(`offers the fix to copy, and names the reason: ${reason}`, async ({ page, open }) => {
-    await open({ kubeconfig: cluster.userKubeconfig(user), args })
+    await open({ kubeconfig: cluster.userKubeconfig(user) })
+    if (reason === 'read-only') {
+      await page.getByRole('row', { name: /127\.0\.0\.1/ }).click({ button: 'right' })
+      await page.getByRole('menuitem', { name: 'Make read-only' }).press('Enter')
+    }
     await openContext(page)
     await fixButton(outage(page)).press('Enter')
     const dialog = page.getByRole('dialog', { name: 'Fix selector' })

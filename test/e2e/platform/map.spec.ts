@@ -68,7 +68,7 @@ test('shows all Online Boutique resources within three actions from Overview', a
     await page.getByRole('button', { name: 'Fit', exact: true }).click()
     await expect(graph(page).locator('.react-flow__viewport')).not.toHaveAttribute('style', /scale\(1\)/)
     expect(await findIllegibleText(cards)).toEqual([])
-    await detailsPane(page).getByRole('button', { name: 'Open map' }).click()
+    await detailsPane(page).getByRole('button', { name: 'Collapse workloads' }).click()
     await expect(graphItem(page, /^ReplicaSet/)).toHaveCount(0)
     await page.getByRole('button', { name: 'Fit', exact: true }).click()
     await expectOnOneScreen()

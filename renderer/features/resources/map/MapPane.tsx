@@ -59,6 +59,7 @@ export function MapPane({
     items,
     key,
     map?.complete === true,
+    options.group !== '',
   )
   const [menu, setMenu] = useState<{ readonly item: MapItem; readonly position: Point } | null>(null)
   const actionContext: MapActionContext = {

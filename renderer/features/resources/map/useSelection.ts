@@ -22,11 +22,12 @@ interface State {
   readonly fallback?: { readonly group: string; readonly stack: string }
 }
 
-/** Tracks the selection. Initially it is the first search match, the focused object or a failing node. */
+/** Tracks the selection. Initially it is the first search match, the focused object, a failing node or the application. */
 export function useSelection(
   items: ReadonlyMap<string, MapItem>,
   mapKey: string,
   isComplete: boolean,
+  isSingleApplication: boolean,
 ): MapSelection {
   const [state, setState] = useState<State>({ loadedKey: null, id: null })
   const find = (test: (item: MapItem) => boolean | undefined) => items.values().find(test)
@@ -34,8 +35,13 @@ export function useSelection(
     const initialItem =
       find(({ node }) => node?.isMatch) ??
       find(({ node }) => node?.isFocused) ??
-      find(({ node }) => node?.cause?.state === 'degraded')
-    setState({ loadedKey: mapKey, id: initialItem?.id ?? null, hideDetails: !initialItem?.node?.cause })
+      find(({ node }) => node?.cause?.state === 'degraded') ??
+      find(({ node }) => isSingleApplication && node === null)
+    setState({
+      loadedKey: mapKey,
+      id: initialItem?.id ?? null,
+      hideDetails: !isSingleApplication && !initialItem?.node?.cause,
+    })
   }
   const { id, fallback } = state
   const selected =
