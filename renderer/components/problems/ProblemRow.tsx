@@ -38,7 +38,7 @@ export function ProblemRow({
 }: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
   const { title, detail, since } = problem
-  const [sentence] = detail.slice(0, 400).split(/\n|\.(?: (?=[A-Z])|$)/)
+  const [sentence] = detail.slice(0, 400).split(/\n|\.(?:\s|$)/)
   const preview = [subject, !isExpanded && sentence].filter(Boolean).join(' · ')
   // The steps of a predicted problem replace the chain, which runs in the opposite direction.
   const chain = 'steps' in problem && problem.steps.length > 0 ? [] : problem.chain

@@ -65,7 +65,7 @@ export const OverviewRow = memo(function OverviewRow({
     <ProblemRow
       ref={observe}
       context={context}
-      problem={bestFix ? { ...problem, suggestedFix: '' } : problem}
+      problem={bestFix || !(state.advice ?? state.error) ? { ...problem, suggestedFix: '' } : problem}
       subject={describeSubject(problem)}
       status={{ tone, label: isRisk ? 'Predicted' : toneLabels[tone] }}
       actions={fix ? <FixButton context={context} fix={fix} /> : (reportButton ?? stepButton)}
@@ -103,7 +103,8 @@ function describeSubject({
 }: ClusterProblem): string {
   if (blocksRequests || !first?.namespace) return ''
   const words = title.split(' ')
-  if (words.includes(first.name)) return words.includes(first.namespace) ? '' : first.namespace
+  if (words.includes(first.namespace)) return ''
+  if (words.includes(first.name)) return first.namespace
   return `${first.namespace}/${first.name}${affectedCount > 1 ? ` +${affectedCount - 1}` : ''}`
 }
 

@@ -24,12 +24,14 @@ const percent = (fraction: number): string => `${(fraction * 100).toFixed(2)}%`
 export function TimeAxis({ context, problems, changes, applications, takenAt }: TimeAxisProps): ReactNode {
   const now = useNow(10_000)
   const end = takenAt ?? now
-  const bars = problems.filter(({ since }) => since > 0).slice(0, maxBars)
-  if (bars.length === 0) return null
-  const span = chooseSpan(
-    bars.map(({ since }) => since),
-    end,
-  )
+  const timeOf = ({ id, since }: ClusterProblem): number => since || (changes.get(id)?.time ?? 0)
+  // Undated problems fill the remaining lines, so that the rows below stay in place as changes are found.
+  const bars = problems
+    .toSorted((a, b) => Number(timeOf(a) === 0) - Number(timeOf(b) === 0))
+    .slice(0, maxBars)
+  const times = bars.map(timeOf).filter(time => time > 0)
+  if (times.length === 0) return null
+  const span = chooseSpan(times, end)
   const toUrl = (problem: string, since = ''): string =>
     formatAddress({ view: 'timeline', context, since, problem })
   const preceding = problems.flatMap(({ id }): AxisChange[] => {
@@ -84,14 +86,14 @@ export function TimeAxis({ context, problems, changes, applications, takenAt }: 
         )}
       </div>
       {bars.map(problem => {
-        const start = positionOf(problem.since, end, span.ms)
-        const changedAt = positionOf(changes.get(problem.id)?.time ?? problem.since, end, span.ms)
+        const start = positionOf(problem.since || end, end, span.ms)
+        const changedAt = positionOf(changes.get(problem.id)?.time ?? end, end, span.ms)
         return (
           <div
             key={problem.id}
             className={styles.problem}
             data-tone={getProblemTone(problem)}
-            title={`${problem.title}\nSince ${formatTimestamp(problem.since)}`}
+            title={`${problem.title}\nStart: ${problem.since ? formatTimestamp(problem.since) : 'unknown'}`}
           >
             <span className="ellipsis">{problem.title}</span>
             <span className={styles.track}>

@@ -15,12 +15,13 @@ interface AxisMark {
 }
 
 const minuteMs = 60_000
-const longestSpan = { ms: 7 * 24 * 60 * minuteMs, id: '7d', label: '7 days' }
+const longestSpan = { ms: 30 * 24 * 60 * minuteMs, id: '30d', label: '30 days' }
 const spans = [
   { ms: 10 * minuteMs, id: '10m', label: '10 minutes' },
   { ms: 60 * minuteMs, id: '1h', label: '1 hour' },
   { ms: 6 * 60 * minuteMs, id: '6h', label: '6 hours' },
   { ms: 24 * 60 * minuteMs, id: '24h', label: '24 hours' },
+  { ms: 7 * 24 * 60 * minuteMs, id: '7d', label: '7 days' },
 ]
 export const labelWidth = 0.2
 const markWidth = 0.04

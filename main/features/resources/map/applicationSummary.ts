@@ -30,26 +30,27 @@ export function isApplication(groups: readonly Group[], namespaces: readonly str
   return false
 }
 
-/** The time of the latest revision of each Helm release, by group ID. */
-export function findReleaseTimes(graph: ResourceGraph): ReadonlyMap<string, number> {
-  const times = new Map<string, number>()
-  for (const { labels, application, created } of graph.ofKind(secretKind)) {
-    if (labels.owner !== 'helm' || application === null) continue
-    const id = applicationGroupId(application)
-    times.set(id, Math.max(created, times.get(id) ?? 0))
+/** The Secret of the latest revision of each Helm release, by group ID. */
+export function findReleases(graph: ResourceGraph): ReadonlyMap<string, GraphResource> {
+  const releases = new Map<string, GraphResource>()
+  for (const secret of graph.ofKind(secretKind)) {
+    if (secret.labels.owner !== 'helm' || secret.application === null) continue
+    const id = applicationGroupId(secret.application)
+    if (Number(secret.labels.version) > Number(releases.get(id)?.labels.version ?? 0))
+      releases.set(id, secret)
   }
-  return times
+  return releases
 }
 
 export function summarizeApplication(
   groups: readonly Group[],
   diagnosis: Diagnosis,
-  releasedAt = 0,
+  release: GraphResource | undefined,
 ): ApplicationSummary {
   const { graph } = diagnosis.model
   const workloads: GraphResource[] = []
   let deployer: GraphResource | undefined
-  let deployedAt = releasedAt
+  let deployedAt = release?.created ?? 0
   for (const { members } of groups)
     for (const resource of members.values()) {
       if (isGitOpsObject(resource)) deployer = resource
@@ -61,7 +62,8 @@ export function summarizeApplication(
     }
   return {
     deployer: deployer?.links.some(({ relation }) => relation === 'manages') ? refOf(deployer) : null,
-    version: deployer?.revision || findVersion(workloads),
+    version:
+      deployer?.revision || findVersion(workloads) || (release ? `revision ${release.labels.version}` : ''),
     deployedAt,
     workloadCount: workloads.length,
     workloads: workloads

@@ -1,6 +1,12 @@
 /** The map of a namespace or cluster: a summary of each group, and a diagram of each expanded group. */
 
-import { type Diagnosis, type DiagnosisQuery, severityOf, worstOf } from '#main/cluster/diagnosis/index.ts'
+import {
+  type Diagnosis,
+  type DiagnosisQuery,
+  idOfObject,
+  severityOf,
+  worstOf,
+} from '#main/cluster/diagnosis/index.ts'
 import {
   type GraphResource,
   type IndexedGraph,
@@ -15,7 +21,7 @@ import {
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { LoadStatus, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/index.ts'
 import type { Failure, HealthState } from '#shared/kinds/index.ts'
-import { findReleaseTimes, isApplication, summarizeApplication } from './applicationSummary.ts'
+import { findReleases, isApplication, summarizeApplication } from './applicationSummary.ts'
 import type { Group } from './groupNames.ts'
 import { Grouping, getApplicationGroup, getNamespaceGroup } from './groups.ts'
 import { MapBuilder } from './mapBuilder.ts'
@@ -74,6 +80,7 @@ export class ScopeMap implements DiagnosisQuery<MapContent> {
     const grouping = this.#groupings[mapOptions.groupBy]
     const keepVisible = new Set<GraphResource>()
     const problems = await findProblems(grouping, diagnosis, keepVisible)
+    if (mapOptions.summarize) addOutages(problems, grouping, diagnosis)
     const entries: GroupEntry[] = []
     for (const [group, subgroups] of selectGroups(grouping, mapOptions.group)) {
       if (mapOptions.find !== '' && backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
@@ -174,11 +181,11 @@ async function summarize(
   diagnosis: Diagnosis,
   options: MapOptions,
 ): Promise<readonly MapGroup[]> {
-  const releaseTimes = findReleaseTimes(diagnosis.model.graph)
+  const releases = findReleases(diagnosis.model.graph)
   const groups: MapGroup[] = []
   for (const entry of entries) {
     if (backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
-    const summary = summarizeApplication(entry.subgroups, diagnosis, releaseTimes.get(entry.group.id))
+    const summary = summarizeApplication(entry.subgroups, diagnosis, releases.get(entry.group.id))
     groups.push({ ...toMapGroup(entry, null, options, 0), summary })
   }
   return groups
@@ -210,7 +217,7 @@ async function findProblems(
   grouping: Grouping,
   diagnosis: Diagnosis,
   keepVisible: Set<GraphResource>,
-): Promise<ReadonlyMap<Group, HealthState | null>> {
+): Promise<Map<Group, HealthState | null>> {
   const { graph } = diagnosis.model
   const problems = new Map<Group, HealthState | null>()
   for (const resource of new Set([...diagnosis.candidates, ...diagnosis.rootCauses.failingResources])) {
@@ -226,6 +233,20 @@ async function findProblems(
     markWithOwners(resource, graph, keepVisible)
   }
   return problems
+}
+
+/** An application whose webhook fails is not healthy, even if all its objects are. */
+function addOutages(
+  problems: Map<Group, HealthState | null>,
+  grouping: Grouping,
+  diagnosis: Diagnosis,
+): void {
+  for (const { chain, cause } of diagnosis.rootCauses.outages.values())
+    for (const object of chain) {
+      const resource = diagnosis.model.graph.get(idOfObject(object))
+      const group = resource && grouping.groupOf(resource)
+      if (group) problems.set(group, worstOf(problems.get(group) ?? null, cause.state))
+    }
 }
 
 function markWithOwners(resource: GraphResource, graph: ResourceGraph, marked: Set<GraphResource>): void {

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest'
+import { type AxisChange, chooseSpan, placeChanges } from './axis.ts'
+
+const change = (time: number, label = `${time}`): AxisChange => ({ time, label, detail: label, url: '' })
+
+it.each([
+  [[5], '10m'],
+  [[12, 38, 50_000], '1h'],
+  [[5, 200, 300], '6h'],
+  [[1e6], '30d'],
+])('shows problems that began %j minutes ago on an axis of %s', (ages, id) => {
+  expect(
+    chooseSpan(
+      ages.map(age => -age * 60_000),
+      0,
+    ).id,
+  ).toBe(id)
+})
+
+it('merges close changes, and drops old and repeated ones', () => {
+  const marks = placeChanges([change(50), change(51), change(50), change(-1)], 100, 100)
+  expect(marks).toMatchObject([{ position: 0.5, others: [{ time: 51 }] }])
+})
+
+it('keeps labels apart and inside the axis, even if the server clock is ahead', () => {
+  const marks = placeChanges([change(105), change(90), change(0)], 100, 100)
+  expect(marks.map(({ labelStart }) => labelStart)).toEqual([0, null, 0.8])
+})
