@@ -4,7 +4,7 @@ import { formatTimestamp, useNow } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { formatAddress } from '#renderer/routing/index.ts'
 import type { ClusterProblem, MapGroup, PrecedingChange } from '#shared/ipc/index.ts'
-import { type AxisChange, chooseSpan, labelWidth, placeChanges, positionOf } from './axis.ts'
+import { type AxisChange, chooseSpan, labelWidth, positionChanges, positionOf } from './axis.ts'
 import styles from './TimeAxis.module.css'
 
 export interface TimeAxisProps extends ContextProps {
@@ -55,7 +55,7 @@ export function TimeAxis({ context, problems, changes, applications, takenAt }: 
     <section className={styles.axis} aria-label="Time axis">
       <span className={styles.start}>{`${span.label} ${takenAt === null ? 'ago' : 'earlier'}`}</span>
       <div className={styles.line}>
-        {placeChanges([...preceding, ...deploys], end, span.ms).map(
+        {positionChanges([...preceding, ...deploys], end, span.ms).map(
           ({ position, change, others, labelStart }) => (
             <span key={`${change.time} ${change.detail}`}>
               {labelStart !== null && (

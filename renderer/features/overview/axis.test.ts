@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type AxisChange, chooseSpan, placeChanges } from './axis.ts'
+import { type AxisChange, chooseSpan, positionChanges } from './axis.ts'
 
 const change = (time: number, label = `${time}`): AxisChange => ({ time, label, detail: label, url: '' })
 
@@ -18,11 +18,11 @@ it.each([
 })
 
 it('merges close changes, and drops old and repeated ones', () => {
-  const marks = placeChanges([change(50), change(51), change(50), change(-1)], 100, 100)
+  const marks = positionChanges([change(50), change(51), change(50), change(-1)], 100, 100)
   expect(marks).toMatchObject([{ position: 0.5, others: [{ time: 51 }] }])
 })
 
 it('keeps labels apart and inside the axis, even if the server clock is ahead', () => {
-  const marks = placeChanges([change(105), change(90), change(0)], 100, 100)
+  const marks = positionChanges([change(105), change(90), change(0)], 100, 100)
   expect(marks.map(({ labelStart }) => labelStart)).toEqual([0, null, 0.8])
 })

@@ -38,7 +38,7 @@ export function positionOf(time: number, end: number, spanMs: number): number {
 }
 
 /** @param changes the most important first */
-export function placeChanges(
+export function positionChanges(
   changes: readonly AxisChange[],
   end: number,
   spanMs: number,
