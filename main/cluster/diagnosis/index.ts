@@ -19,6 +19,7 @@ export {
 export { completeChain } from './rules/chains.ts'
 export { explainCreateFailure } from './rules/creationCauses.ts'
 export { Diagnosis, type DiagnosisInputs } from './rules/diagnosis.ts'
+export { findViolatedLimits } from './rules/limitRanges.ts'
 export { findMutations } from './rules/mutations.ts'
 export { findNearMiss } from './rules/nearMiss.ts'
 export { builtInFinalizers, isOperatorOf, operatorPattern } from './rules/operators.ts'

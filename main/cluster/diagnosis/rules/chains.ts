@@ -62,10 +62,11 @@ function findCounterparts(
 ): readonly GraphResource[] {
   const find = (): readonly GraphResource[] =>
     responsibleObject.ref === null ? [] : model.find(toLink(model, responsibleObject)).resources
+  if (responsibleObject.kind === 'PodDisruptionBudget')
+    return find().flatMap(pdb => findSelectedWorkloads(model, pdb))
   switch (code) {
     case 'targetPort':
     case 'endpoints':
-    case 'disruptionBudget':
       return find().flatMap(resource => findSelectedWorkloads(model, resource))
     case 'scheduling':
       return find().flatMap(workload => findClosedNodes(model, workload))

@@ -31,6 +31,7 @@ import { getRequiredLinks, isScheduledCronJob, mayHaveProblem, showsFailure } fr
 import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
 import { explainImpossibleBudget, explainIngressClass, explainStatus } from './statusCauses.ts'
+import { explainUnlinkedService, hasOptionalPods } from './unlinkedServices.ts'
 import { explainSharedClaim, explainUnboundPvc, hasReplicasWithClaim } from './volumeCauses.ts'
 
 /** Maximum number of children searched for an object's cause. The others are still diagnosed individually. */
@@ -226,6 +227,9 @@ export class Diagnosis implements RuleContext {
   }
 
   #explainBrokenLink(resource: GraphResource): Explanation | null {
+    // The forecast has its own rules for these Services.
+    if (hasOptionalPods(resource))
+      return this.isPrediction ? null : explainUnlinkedService(resource, this.model)
     const links = getRequiredLinks(resource)
     const missing = links
       .filter(link => this.model.isMissing(link))

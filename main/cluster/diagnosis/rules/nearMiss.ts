@@ -50,7 +50,7 @@ export function findNearMiss(model: ClusterModel, service: GraphResource): NearM
   if (best === undefined || best.score === second?.score) return null
   const { workload, matches } = best
   const mismatches = matches.filter(({ result }) => result !== 'same')
-  if (mismatches.length === 0) return null
+  if (mismatches.length === 0 && wanted.length > 0) return null
   const pairs = matches.flatMap(({ actual }) => (actual ? [actual] : []))
   const isExclusive = (labels: readonly (readonly [string, string])[]): boolean =>
     labels.length > 0 &&
@@ -63,9 +63,9 @@ export function findNearMiss(model: ClusterModel, service: GraphResource): NearM
   )
   return {
     workload,
-    text: `${workload.kind.kind} ${workload.name} has ${differences.join(', and ')}.`,
+    text: `${workload.kind.kind} ${workload.name} has ${differences.join(', and ') || 'the same name as the Service'}.`,
     selector: selector ? Object.fromEntries(selector) : null,
-    isMisspelled: mismatches.every(({ result }) => result === 'misspelled'),
+    isMisspelled: mismatches.length > 0 && mismatches.every(({ result }) => result === 'misspelled'),
   }
 }
 
@@ -83,6 +83,7 @@ function matchLabel([key, value]: readonly [string, string], labels: Labels): La
 /** Returns 0 for an unrelated workload. Sharing only a label such as `tier` is not enough. */
 function scoreMatches(matches: readonly LabelMatch[], hasSameName: boolean): number {
   const [different, ...others] = matches.filter(({ result }) => result === 'different')
+  if (matches.length === 0) return Number(hasSameName)
   if (different === undefined) return hasSameName ? 4 : 3
   if (hasSameName) return 2
   const isSameApplication = matches.some(

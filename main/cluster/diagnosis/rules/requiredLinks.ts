@@ -1,4 +1,5 @@
 import { eventKind, type GraphResource, isUnhealthy, type Link, podKind } from '#main/cluster/model/index.ts'
+import { hasOptionalPods } from './unlinkedServices.ts'
 
 export const extensionGroupPattern = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
 
@@ -9,6 +10,7 @@ export function mayHaveProblem(resource: GraphResource): boolean {
     (showsFailure(resource) ||
       resource.churn !== null ||
       isScheduledCronJob(resource) ||
+      hasOptionalPods(resource) ||
       getRequiredLinks(resource).length > 0)
   )
 }

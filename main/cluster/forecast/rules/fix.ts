@@ -56,7 +56,10 @@ export function* forecastFix(
   const workload = settlement.before.model.graph.get(id)
   const obstacles = workload?.podLabels && isUnhealthy(workload) ? forecast.breaks.filter(isObstacle) : []
   const result = {
-    breaks: forecast.breaks.filter(item => !obstacles.includes(item)),
+    // Repairing the Pods of a webhook that depends on itself only brings its old risk back into view.
+    breaks: forecast.breaks.filter(
+      item => !obstacles.includes(item) && !(workload?.podLabels && item.code === 'webhookRecovery'),
+    ),
     obstacle: obstacles[0]?.detail.replaceAll('\n', ' ') ?? '',
     gaps: [...forecast.gaps, ...settlement.before.context.gaps],
   }

@@ -1,0 +1,17 @@
+import { at, type FieldPath, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+
+/** Source: kubernetes, plugin/pkg/admission/limitranger. */
+const violationPattern =
+  /(?:(min|max)imum (\S+) usage|([\w./-]+) max limit to request ratio) per (\w+) is (\S+?)[,.]\s/g
+
+/** The fields of a LimitRange that an error of the API server quotes. The error omits the LimitRange's name. */
+export function findViolatedLimits(limitRange: KubeObject, message: string): readonly FieldPath[] {
+  return [...message.matchAll(violationPattern)].flatMap(
+    ([, bound = 'maxLimitRequestRatio', name, ratioName = '', type, value]) =>
+      listAt(limitRange, 'spec', 'limits').flatMap((limit, index) =>
+        at(limit, 'type') === type && textAt(limit, bound, name ?? ratioName) === value
+          ? [['spec', 'limits', index, bound, name ?? ratioName]]
+          : [],
+      ),
+  )
+}
