@@ -184,7 +184,7 @@ it('blames the network policy that cuts off an APIService or webhook', async () 
   )
   await kubectl('run probe -n shop --image=a --dry-run=server', '', '502')
   await expectOutput(
-    'problems',
+    'problems --test-webhooks',
     /Cause: (?=.*APIService)(?=.*isolated).* → NetworkPolicy monitoring\/metrics-ingress/,
   )
 })
