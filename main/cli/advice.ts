@@ -1,5 +1,6 @@
 /** The fixes and the preceding change of problems, as text and JSON. */
 
+import type { FixOperation } from '#shared/admission/findings/types.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Advice, ClusterProblem, Fix } from '#shared/ipc/index.ts'
@@ -9,6 +10,7 @@ import type { OpenedSource } from './session.ts'
 /** Each fix takes a forecast. */
 const maxAdvisedProblems = 50
 const concurrency = 8
+const credentialPattern = /passw|secret|token|api[-_]?key|access[-_]?key|credential|:\/\/[^/@"]+:[^/@"]+@/i
 
 /** Leaves out the problems past the limit, and those whose objects could not be read. */
 export async function readAdvice(
@@ -51,9 +53,21 @@ function fixToJson(
   return {
     ...fields,
     needsInput: action.type === 'edit',
-    ...(action.type === 'patch' && { patches: [{ object, type: 'json', patch: action.operations }] }),
+    ...(action.type === 'patch' &&
+      !mayContainCredentials(action.operations) && {
+        patches: [{ object, type: 'json', patch: action.operations }],
+      }),
     ...(action.type === 'delete' && { deletes: object }),
   }
+}
+
+/** A rollback can restore literal variables and arguments. JSON output reaches CI logs and MCP clients. */
+function mayContainCredentials(operations: readonly FixOperation[]): boolean {
+  const text = JSON.stringify(operations.map(({ path, value }) => [path, value]))
+  return (
+    /["/](value|args|command)["/]/.test(text) &&
+    credentialPattern.test(text.replace(/secret(KeyRef|Ref|Name)/g, ''))
+  )
 }
 
 export function formatAdvice({ fixes, change, differences }: Advice): readonly string[] {

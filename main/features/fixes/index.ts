@@ -17,6 +17,7 @@ type Verdict = Pick<Fix, 'outcome' | 'note'>
 
 const effectNotes = {
   unseen: 'The forecast cannot predict whether this ends the problem.',
+  none: 'The forecast cannot predict whether the controller’s next attempt succeeds.',
   partial: 'This may not be enough for all the affected objects.',
 } as const
 const inputVerdict: Verdict = { outcome: 'unknown', note: 'The result depends on the values that you enter.' }
@@ -50,10 +51,10 @@ export function createFixHandlers(deps: FixDependencies): HandlersOf<'fixes'> {
 
 /** Returns null for a fix that must not be offered. */
 function judge(
-  { isGuess, caveat }: Proposal,
+  { isGuess, needsRetry, caveat }: Proposal,
   { effect, obstacle, breaks, gaps, complete }: FixForecast & ForecastStatus,
 ): Verdict | null {
-  if (breaks.length > 0 || effect === 'none' || (isGuess && effect === 'unseen')) return null
+  if (breaks.length > 0 || (effect === 'none' && !needsRetry) || (isGuess && effect === 'unseen')) return null
   const [gap] = complete ? gaps : ['The forecast timed out.']
   const doubt = effect === 'resolves' ? '' : effectNotes[effect]
   const note = [obstacle ? `This alone is not enough. ${obstacle}` : doubt, caveat, gap]

@@ -12,6 +12,7 @@ import {
   toLink,
   toUnlinkedObject,
 } from './causes.ts'
+import { findLimitRange } from './limitRanges.ts'
 
 export interface FailedRequest {
   /** The object that reports the error. */
@@ -77,7 +78,7 @@ export function findObject(
 
 function findBlocker(
   denial: Denial,
-  { object, description }: FailedRequest,
+  { object, description, message }: FailedRequest,
   context: RuleContext,
 ): Blocker | null {
   const { webhook, failure, kind, name } = denial.attribution
@@ -128,10 +129,8 @@ function findBlocker(
       name: namespace,
       title: `The Pod Security level of namespace ${namespace} denies ${description}`,
     }
-  // The message omits the LimitRange's name, so blame one only if the namespace has no other.
-  const [limitRange, secondLimitRange] =
-    kind === 'LimitRanger' ? listObjects([{ group: '', kind: 'LimitRange' }], namespace, context) : []
-  if (!limitRange || secondLimitRange) return null
+  const limitRange = kind === 'LimitRanger' ? findLimitRange(context.model, namespace, message) : undefined
+  if (limitRange === undefined) return null
   const title = `LimitRange ${limitRange.name} denies ${description}`
   return { code: 'limitRange', kind: limitRange.kind, name: limitRange.name, title }
 }

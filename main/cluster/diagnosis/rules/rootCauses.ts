@@ -36,7 +36,7 @@ export class RootCauses {
   /** Keyed by root cause ID. */
   readonly outages = new Map<string, Outage>()
   readonly #context: RuleContext
-  readonly #blockersByErrorKey: ReadonlyMap<string | undefined, Failure>
+  readonly #blockersByErrorKey: ReadonlyMap<string | undefined, readonly Failure[]>
   readonly #paths = new Map<Failure, CausePath | null>()
   /**
    * Causes such as a webhook's Deployment being scaled to zero, which are problems only because the API
@@ -49,8 +49,8 @@ export class RootCauses {
     const rank = ({ effect }: Failure): number => effectOrder.indexOf(effect)
     const sorted = failures.toSorted((a, b) => rank(a) - rank(b))
     this.#context = context
-    const blockers = sorted.toReversed().filter(({ effect }) => effect === 'blocked')
-    this.#blockersByErrorKey = new Map(blockers.map(item => [item.errorKey, item]))
+    const blockers = sorted.filter(({ effect }) => effect === 'blocked')
+    this.#blockersByErrorKey = Map.groupBy(blockers, ({ errorKey }) => errorKey)
     for (const failure of sorted.toReversed())
       for (const object of [failure.responsibleObject, ...(failure.affected ?? [])])
         this.#failuresByObjectId.set(idOfObject(object), failure)
@@ -82,7 +82,10 @@ export class RootCauses {
   }
 
   #findBlocker(explanation: Explanation | null): Failure | undefined {
-    return explanation?.errorKeys?.map(key => this.#blockersByErrorKey.get(key)).find(Boolean)
+    const blockers = explanation?.errorKeys?.flatMap(key => this.#blockersByErrorKey.get(key) ?? []) ?? []
+    // Several configurations can have a webhook of the same name.
+    const namespace = this.#context.model.graph.get(explanation?.blockedId ?? '')?.namespace ?? ''
+    return blockers.find(({ namespaces }) => namespaces?.includes(namespace) ?? true) ?? blockers[0]
   }
 
   /** Returns null on a cycle, such as a webhook that blocks its own Pods. */

@@ -22,7 +22,7 @@ const enforcePath = ['metadata', 'labels', 'pod-security.kubernetes.io/enforce']
 export function proposeAdmissionFixes(context: FixContext): readonly Proposal[] {
   const { problem, responsible, workloads, objects } = context
   const [workload] = workloads
-  const isDenial = denialCodes.has(problem.code) && !problem.blocksRequests
+  const isDenial = denialCodes.has(problem.code)
   const edits =
     isDenial && workload
       ? [proposeEdit(workload, 'Edit workload', `Edit ${labelOf(workload)} so that it is allowed`)]
@@ -64,7 +64,7 @@ export function proposeExclusions({ problem, objects, workloads }: FixContext): 
   return objects
     .filter(({ kind }) => kind.endsWith('WebhookConfiguration'))
     .flatMap(configuration => proposeExclusion(configuration, namespaces))
-    .map(proposal => ({ ...proposal, isGuess: !isDeadlock }))
+    .map(proposal => ({ ...proposal, isGuess: !isDeadlock, needsRetry: isDeadlock && needsNewPods }))
 }
 
 function proposeExclusion(configuration: KubeObject, namespaces: readonly string[]): readonly Proposal[] {

@@ -8,6 +8,7 @@ import { proposeAdmissionFixes, proposeExclusions } from './admission.ts'
 import { proposeCreations } from './creations.ts'
 import { proposeHigherLimits } from './limits.ts'
 import { proposeNodeFixes } from './nodes.ts'
+import { proposePolicyReferences } from './policyReferences.ts'
 import { proposePortFixes } from './ports.ts'
 import { findPrecedingChange } from './precedingChange.ts'
 import { type FixContext, labelOf, listContainers, type Proposal, proposeEdit } from './proposal.ts'
@@ -49,6 +50,7 @@ export function examineProblem(model: ClusterModel, problem: AdviceSubject, now:
   const regressions = findRegressions(context)
   const proposals = [
     ...proposeReferenceFixes(context),
+    ...proposePolicyReferences(context),
     ...proposePortFixes(context),
     ...regressions.flatMap(regression => proposeRollback(regression, context)),
     ...proposeSelectorFixes(context),
@@ -64,9 +66,16 @@ export function examineProblem(model: ClusterModel, problem: AdviceSubject, now:
   const unique = proposals.filter(
     (item, index) => proposals.findIndex(other => isEqual(other.change, item.change)) === index,
   )
+  const change = findPrecedingChange(found, regressions, problem.since)
+  // Of two objects that do not match, the one that changed last is more likely to be wrong.
+  const changed = found.find(({ link }) => link === change?.object)?.object
+  const rankOf = (proposal: Proposal): number => Number(proposal.change.before !== changed)
   return {
-    proposals: unique.slice(0, maxProposals).map(withOwnerCaveat),
-    change: findPrecedingChange(found, regressions, problem.since),
+    proposals: unique
+      .slice(0, maxProposals)
+      .sort((a, b) => rankOf(a) - rankOf(b))
+      .map(withOwnerCaveat),
+    change,
     differences: regressions.filter(({ isSuspect }) => isSuspect).map(describeRegression),
   }
 }

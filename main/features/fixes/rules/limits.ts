@@ -1,10 +1,13 @@
-/** Raises a memory limit or a quota. */
+/** Raises or removes a memory limit, a quota or a bound of a LimitRange. */
 
-import { withValue } from '#shared/diff/index.ts'
+import { findViolatedLimits } from '#main/cluster/diagnosis/index.ts'
+import { withoutValue, withValue } from '#shared/diff/index.ts'
 import {
   at,
+  type FieldPath,
   type Fields,
   fieldsOf,
+  formatPath,
   type KubeObject,
   numberAt,
   quantityToNumber,
@@ -16,6 +19,7 @@ import { type FixContext, labelOf, listContainers, mapMappings, type Proposal, t
 
 /** Source: k8s.io/apiserver, pkg/admission/plugin/resourcequota. */
 const exceededPattern = /exceeded quota: \S+, requested: (\S+), used: (\S+), limited:/
+const unspecifiedPattern = /(?:must specify|;) (\S+) for:/g
 const maxPods = 100
 /** The default `maxSurge` of a Deployment. */
 const surgeShare = 0.25
@@ -24,7 +28,24 @@ export function proposeHigherLimits(context: FixContext): readonly Proposal[] {
   const { problem, responsible, workloads } = context
   if (problem.code === 'memory')
     return workloads.flatMap(workload => proposeMemory(workload, problem.container?.name))
-  return responsible?.kind === 'ResourceQuota' ? proposeQuota(context, responsible) : []
+  if (responsible?.kind === 'LimitRange')
+    return [proposeRemoval(responsible, findViolatedLimits(responsible, problem.detail))]
+  if (responsible?.kind !== 'ResourceQuota') return []
+  const unspecified = [...problem.detail.matchAll(unspecifiedPattern)].map(([, name = '']) => [
+    'spec',
+    'hard',
+    name,
+  ])
+  return [...proposeQuota(context, responsible), proposeRemoval(responsible, unspecified)]
+}
+
+function proposeRemoval(object: KubeObject, paths: readonly FieldPath[]): Proposal {
+  return {
+    label: 'Remove limit',
+    title: `Remove ${[...new Set(paths.map(formatPath))].join(', ')} from ${labelOf(object)}`,
+    change: toUpdate(object, paths.reduce<unknown>(withoutValue, object)),
+    weakens: true,
+  }
 }
 
 function proposeMemory(workload: KubeObject, name: string | undefined): readonly Proposal[] {

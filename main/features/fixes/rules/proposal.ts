@@ -14,6 +14,8 @@ export interface Proposal {
   readonly weakens?: boolean
   /** Offered only if the forecast shows that it helps. */
   readonly isGuess?: boolean
+  /** It works through a controller's retry, which the forecast does not follow. */
+  readonly needsRetry?: boolean
   /** A doubt that the forecast cannot settle. */
   readonly caveat?: string
   /** Set for a rollback. */

@@ -60,6 +60,7 @@ const templateCodes = new Set([
   'pod',
   'create',
   'scheduling',
+  'endpoints',
   'status',
 ])
 

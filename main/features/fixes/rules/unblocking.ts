@@ -25,7 +25,9 @@ export function proposeUnblocking(context: FixContext): readonly Proposal[] {
   return [
     ...(['scaledToZero', 'finalizer'].includes(problem.code) ? workloads.flatMap(proposeScaleUp) : []),
     ...workloads.flatMap(workload => proposePodDeletion(context, workload)),
-    ...(responsible && problem.code === 'disruptionBudget' ? proposeBudget(responsible) : []),
+    ...(responsible?.kind === 'PodDisruptionBudget' && problem.code !== 'finalizer'
+      ? proposeBudget(responsible)
+      : []),
     ...(responsible && problem.code === 'finalizer' ? proposeFinalizerRemoval(responsible, now) : []),
   ]
 }
@@ -53,7 +55,7 @@ function proposePodDeletion({ model, problem }: FixContext, workload: KubeObject
     item.metadata.labels?.['controller-revision-hash'] === revision
   if (pod === undefined || pod.metadata.deletionTimestamp || unready.some(isCurrent)) return []
   const title = `Delete ${labelOf(pod)}, so that it gets the current template`
-  return [{ label: 'Replace Pod', title, change: { before: pod, after: null } }]
+  return [{ label: 'Replace Pod', title, change: { before: pod, after: null }, needsRetry: true }]
 }
 
 function proposeBudget(pdb: KubeObject): readonly Proposal[] {
