@@ -100,7 +100,8 @@ async function advise(objects: readonly KubeObject[], flags = ['--assume-complet
     { data: { mode: 'a' } },
     { creationTimestamp: ago(0) },
   )
-  const items = [node('a'), ...namespaceWithAccount('shop'), newest, ...objects]
+  const status = { ...(node('a').status as object), conditions: [{ type: 'Ready', status: 'True' }] }
+  const items = [{ ...node('a'), status }, ...namespaceWithAccount('shop'), newest, ...objects]
   writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
   const { stdout } = await runCli(['problems', '--snapshot', file, ...flags, '-o', 'json'], { home })
   const { problems, risks } = JSON.parse(stdout)

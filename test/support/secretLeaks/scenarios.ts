@@ -58,6 +58,12 @@ async function readObjects({ app, context }: Setup): Promise<void> {
     })
   }
   await app.call('operations.keys', { context, ref: secret })
+  const responsibleObject = { kind: 'Secret', namespace, name, ref: secret }
+  const scope = { responsibleObject, chain: [], affected: [], affectedCount: 0, namespaces: null }
+  await app.call('fixes.advise', {
+    context,
+    problem: { ...scope, id: 'key', code: 'key', detail: '', since: 0, finding: '', blocksRequests: false },
+  })
   await app.call('overview.tlsSecrets', { context })
   await app.read('search.objects', { context, text: name, limit: 50, namespaces: [], kind: null })
 }
