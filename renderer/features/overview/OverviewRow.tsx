@@ -103,9 +103,8 @@ function describeSubject({
 }: ClusterProblem): string {
   if (blocksRequests || !first?.namespace) return ''
   const words = title.split(' ')
-  if (words.includes(first.namespace)) return ''
-  if (words.includes(first.name)) return first.namespace
-  return `${first.namespace}/${first.name}${affectedCount > 1 ? ` +${affectedCount - 1}` : ''}`
+  const path = [first.namespace, first.name].filter(name => !words.includes(name)).join('/')
+  return affectedCount > 1 && !words.includes(first.name) ? `${path} +${affectedCount - 1}` : path
 }
 
 /** Offered to a user who cannot read the rules. The link traces the object whose controller was denied. */

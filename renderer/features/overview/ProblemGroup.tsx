@@ -7,21 +7,15 @@ import styles from './Problems.module.css'
 interface ProblemGroupProps extends Omit<OverviewRowProps, 'problem'> {
   readonly title: string
   readonly problems: readonly ClusterProblem[]
-  readonly initialCount?: number
   /** Shown in the last line. A group with neither problems nor notes is hidden. */
   readonly notes?: readonly ReactNode[]
 }
 
+const initialCount = 10
 const pageSize = 100
 
 /** The problems that do the same kind of harm. */
-export function ProblemGroup({
-  title,
-  problems,
-  initialCount = 10,
-  notes = [],
-  ...rowProps
-}: ProblemGroupProps): ReactNode {
+export function ProblemGroup({ title, problems, notes = [], ...rowProps }: ProblemGroupProps): ReactNode {
   const [limit, setLimit] = useState(initialCount)
   if (problems.length === 0 && !notes.some(Boolean)) return null
   const nextCount = Math.min(problems.length - limit, pageSize)

@@ -71,7 +71,7 @@ export function Problems(props: ProblemsProps): ReactNode {
       <TimeAxis {...{ context, problems, changes, applications, takenAt }} />
       <ProblemGroup {...rowProps} title="Blocked" problems={blocked} />
       <ProblemGroup {...rowProps} title="Down" problems={down} />
-      <ProblemGroup {...rowProps} title="At risk" problems={atRisk} initialCount={5} notes={notes} />
+      <ProblemGroup {...rowProps} title="At risk" problems={atRisk} notes={notes} />
     </section>
   )
 }
