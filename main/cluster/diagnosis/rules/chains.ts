@@ -11,9 +11,12 @@ import {
 } from '#main/cluster/model/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { type LinkedObject, podSpecOf } from '#shared/kinds/index.ts'
-import { at, itemsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
+import { at, itemsOf, type KubeObject, listAt, stringMapAt, textAt } from '#shared/kube/index.ts'
 import { matchesNodeAffinity, tolerates, toleratesNode } from '#shared/scheduling/index.ts'
+import { findIntendedName } from '#shared/text/index.ts'
 import { idOfObject, toLink } from './causes.ts'
+import { findDeletion } from './deletedObjects.ts'
+import { limitRangeKind } from './limitRanges.ts'
 import { findNearMiss } from './nearMiss.ts'
 
 /** The causes that lie in an object which the failing object refers to, or is checked by. */
@@ -30,35 +33,41 @@ export function completeChain<Problem extends ClusterProblem>(
   const nearMiss =
     code === 'selector' && responsible?.kind.key === '/Service' ? findNearMiss(model, responsible) : null
   const counterparts = nearMiss ? [nearMiss.workload] : findCounterparts(model, problem)
+  const deletion = nearMiss ? null : findDeletion(model, problem)
+  const text = nearMiss?.text ?? deletion?.text
   const objects = [
-    ...findDependent(problem),
+    ...findDependent(model, problem),
     ...chain,
     ...(counterparts.length > maxCounterparts ? [] : counterparts.toSorted(byId).map(toLinkedObject)),
+    ...(deletion ? [deletion.object] : []),
   ]
   return {
     ...problem,
     chain: [...new Map(objects.map(item => [idOfObject(item), item])).values()],
-    ...(nearMiss && { evidence: [{ text: nearMiss.text, observedAt: 0 }, ...problem.evidence] }),
+    ...(text && { evidence: [{ text, observedAt: 0 }, ...problem.evidence] }),
   }
 }
 
 /** If only one object suffers, its own spec is as likely to be wrong as what it depends on. */
-function findDependent({
-  code,
-  chain,
-  affected,
-  responsibleObject,
-}: ClusterProblem): readonly LinkedObject[] {
+function findDependent(
+  model: ClusterModel,
+  { code, chain, affected, responsibleObject }: ClusterProblem,
+): readonly LinkedObject[] {
   if (!dependencyCodes.has(code) || chain.length > 1) return []
   const others = affected.filter(
     item => idOfObject(item) !== idOfObject(responsibleObject) && item.kind !== 'PodDisruptionBudget',
   )
-  return others.length === 1 ? others : []
+  if (others.length === 1) return others
+  // A workload that was scaled up fills the quota for the others.
+  const desiredOf = (item: LinkedObject): number =>
+    Number(model.graph.get(idOfObject(item))?.health.ready.split('/')[1] ?? 0)
+  const total = others.reduce((sum, item) => sum + desiredOf(item), 0)
+  return code === 'quota' ? others.filter(item => desiredOf(item) >= total / 2).slice(0, 1) : []
 }
 
 function findCounterparts(
   model: ClusterModel,
-  { code, responsibleObject, chain }: ClusterProblem,
+  { code, responsibleObject, chain, detail }: ClusterProblem,
 ): readonly GraphResource[] {
   const find = (): readonly GraphResource[] =>
     responsibleObject.ref === null ? [] : model.find(toLink(model, responsibleObject)).resources
@@ -68,6 +77,11 @@ function findCounterparts(
     case 'targetPort':
     case 'endpoints':
       return find().flatMap(resource => findSelectedWorkloads(model, resource))
+    case 'quota':
+      // The API server's error for a container without a request or limit, which a LimitRange can supply.
+      return detail.includes('must specify ')
+        ? model.list(limitRangeKind, responsibleObject.namespace).resources
+        : []
     case 'scheduling':
       return find().flatMap(workload => findClosedNodes(model, workload))
     case 'webhook':
@@ -121,11 +135,15 @@ function findClosedNodes(model: ClusterModel, workload: GraphResource): readonly
   )
   const pool = related.length > 0 ? related : all
   const matching = pool.filter(node => matchesNodeAffinity(pod, node))
-  const keys = Object.keys(at(pod, 'spec', 'nodeSelector') ?? {})
+  const hasLostLabel = (node: KubeObject): boolean =>
+    Object.entries(stringMapAt(pod, 'spec', 'nodeSelector') ?? {}).some(([key, wanted]) => {
+      const labelOf = (item: KubeObject): string => textAt(item, 'metadata', 'labels', key)
+      return labelOf(node) === '' ? related.some(labelOf) : findIntendedName(wanted, [labelOf(node)]) !== null
+    })
   const closed =
     matching.length > 0
       ? matching.filter(node => isCordoned(node) || !toleratesNode(pod, node))
-      : related.filter(() => keys.length > 0)
+      : related.filter(hasLostLabel)
   if (closed.length > maxCounterparts) return []
   return closed.flatMap(
     ({ metadata: { name } }) =>

@@ -13,6 +13,7 @@ import { type GroupKind, kinds } from '#shared/kinds/index.ts'
 import { withAddedFields } from './addedFields.ts'
 import { explainBlockedRequest, stripErrorPrefix } from './blockedRequests.ts'
 import { createExplanation, type Explanation, explainMissing, type RuleContext } from './causes.ts'
+import { explainDefaultLimit } from './limitRanges.ts'
 import { toAdmissionObjects } from './mutations.ts'
 import { workloadOf } from './podCauses.ts'
 
@@ -43,7 +44,9 @@ export function explainCreateFailure(
   const isLimitError = findDenials(message).some(({ attribution }) => attribution.kind === 'LimitRanger')
   return isLimitError
     ? withAddedFields(fallback, owner, symptom, context)
-    : (explainByTrace(owner, symptom, context) ?? fallback)
+    : (explainDefaultLimit(context.model, owner.namespace, fallback.cause.detail, since) ??
+        explainByTrace(owner, symptom, context) ??
+        fallback)
 }
 
 /** Simulates admission to find the webhook or policy behind a timeout or validation error. */

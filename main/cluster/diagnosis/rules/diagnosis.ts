@@ -23,6 +23,7 @@ import {
 import { explainChurn, explainEndlessRollout } from './churnCauses.ts'
 import { explainCreateFailure } from './creationCauses.ts'
 import { explainStoppedCronJob } from './cronJobCauses.ts'
+import { explainIdleDaemonSet, isIdleDaemonSet } from './daemonSetCauses.ts'
 import { explainStuckDeletion } from './deletionCauses.ts'
 import { explainPod } from './podCauses.ts'
 import { explainBackendPort, explainTargetPort, findListeningPod } from './portCauses.ts'
@@ -168,6 +169,7 @@ export class Diagnosis implements RuleContext {
 
   /** Finds the problems that an object's health does not show. */
   #explainHealthy(resource: GraphResource): Explanation | null {
+    if (isIdleDaemonSet(resource)) return explainIdleDaemonSet(resource, this)
     const brokenLink = this.#explainBrokenLink(resource)
     const isCronJob = isScheduledCronJob(resource)
     if (!isCronJob && !hasReplicasWithClaim(resource)) return brokenLink

@@ -1,5 +1,8 @@
 import { type ClusterModel, type GraphResource, internKind } from '#main/cluster/model/index.ts'
 import { at, type FieldPath, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
+import { createExplanation, type Explanation } from './causes.ts'
+
+export const limitRangeKind = internKind({ group: '', kind: 'LimitRange' })
 
 /** Source: kubernetes, plugin/pkg/admission/limitranger. */
 const violationPattern =
@@ -23,10 +26,31 @@ export function findLimitRange(
   namespace: string,
   message: string,
 ): GraphResource | undefined {
-  const { resources } = model.list(internKind({ group: '', kind: 'LimitRange' }), namespace)
+  const { resources } = model.list(limitRangeKind, namespace)
   if (resources.length < 2) return resources[0]
   return resources.find(resource => {
     const object = model.readObject(resource)
     return object !== undefined && findViolatedLimits(object, message).length > 0
   })
+}
+
+/** A LimitRange sets default limits before validation, which rejects a request that is higher. */
+export function explainDefaultLimit(
+  model: ClusterModel,
+  namespace: string,
+  detail: string,
+  since: number,
+): Explanation | null {
+  const [, name, value] = /must be less than or equal to (\S+) limit of ([\w.]*\w)/.exec(detail) ?? []
+  if (name === undefined) return null
+  const limitRange = model
+    .list(limitRangeKind, namespace)
+    .resources.find(item =>
+      listAt(model.readObject(item), 'spec', 'limits').some(
+        limit => textAt(limit, 'default', name) === value,
+      ),
+    )
+  if (limitRange === undefined) return null
+  const title = `The default ${name} limit of LimitRange ${limitRange.name} is below the request of new Pods`
+  return createExplanation('limitRange', limitRange, { title, detail, since })
 }

@@ -1,4 +1,5 @@
 import { eventKind, type GraphResource, isUnhealthy, type Link, podKind } from '#main/cluster/model/index.ts'
+import { isIdleDaemonSet } from './daemonSetCauses.ts'
 import { hasOptionalPods } from './unlinkedServices.ts'
 
 export const extensionGroupPattern = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
@@ -11,6 +12,7 @@ export function mayHaveProblem(resource: GraphResource): boolean {
       resource.churn !== null ||
       isScheduledCronJob(resource) ||
       hasOptionalPods(resource) ||
+      isIdleDaemonSet(resource) ||
       getRequiredLinks(resource).length > 0)
   )
 }

@@ -5,10 +5,12 @@ import {
   endpointSliceKind,
   type GraphResource,
   internKind,
+  type Link,
   linkByName,
 } from '#main/cluster/model/index.ts'
-import { longRunningWorkloads } from '#shared/kinds/index.ts'
-import { at } from '#shared/kube/index.ts'
+import { longRunningWorkloads, podPorts } from '#shared/kinds/index.ts'
+import { at, listAt, textAt } from '#shared/kube/index.ts'
+import { findIntendedName } from '#shared/text/index.ts'
 import { createExplanation, type Explanation, explainMissing } from './causes.ts'
 import { findNearMiss } from './nearMiss.ts'
 
@@ -26,7 +28,8 @@ export function hasOptionalPods({ kind, owners, links, networkSpec }: GraphResou
 export function explainUnlinkedService(service: GraphResource, model: ClusterModel): Explanation | null {
   const [link] = service.links
   if (link === undefined) return explainLostSelector(service, model)
-  const nearMiss = model.isMissing(link) ? findNearMiss(model, service) : null
+  if (!model.isMissing(link)) return explainMisspelledPort(service, link, model)
+  const nearMiss = findNearMiss(model, service)
   return nearMiss && (nearMiss.isMisspelled || nearMiss.workload.name === service.name)
     ? explainMissing(service, link)
     : null
@@ -49,5 +52,18 @@ function explainLostSelector(service: GraphResource, model: ClusterModel): Expla
   return createExplanation('selector', service, {
     title: `Service ${name} has lost its selector`,
     detail: 'Its endpoints are no longer updated, so traffic fails once the Pods are replaced.',
+  })
+}
+
+function explainMisspelledPort(service: GraphResource, link: Link, model: ClusterModel): Explanation | null {
+  const targets = listAt(service.networkSpec, 'ports').flatMap(port => textAt(port, 'targetPort') || [])
+  if (targets.length === 0) return null
+  const names = model.find(link).resources.flatMap(pod => podPorts(pod.networkSpec).map(({ name }) => name))
+  const unused = names.filter(name => !targets.includes(name))
+  const target = targets.find(name => !names.includes(name) && findIntendedName(name, unused))
+  if (target === undefined) return null
+  return createExplanation('targetPort', service, {
+    title: `targetPort ${target} of Service ${service.name} is not a port of its Pods`,
+    detail: `Its Pods declare ${findIntendedName(target, unused)}, so this port has no endpoints and no SRV record.`,
   })
 }
