@@ -122,11 +122,7 @@ function isEarlier(a: Cause, b: Cause): boolean {
 }
 
 function byHarm(a: CauseGroup, b: CauseGroup): number {
-  return (
-    harmOrder.indexOf(a.harm) - harmOrder.indexOf(b.harm) ||
-    Number(b.losesTraffic) - Number(a.losesTraffic) ||
-    bySeverity(a, b)
-  )
+  return harmOrder.indexOf(a.harm) - harmOrder.indexOf(b.harm) || bySeverity(a, b)
 }
 
 function bySeverity(a: CauseGroup, b: CauseGroup): number {
@@ -134,6 +130,7 @@ function bySeverity(a: CauseGroup, b: CauseGroup): number {
     effectOrder.indexOf(a.effect) - effectOrder.indexOf(b.effect) ||
     severityOf(b.cause.state) - severityOf(a.cause.state) ||
     b.roots.size - a.roots.size ||
+    Number(b.losesTraffic) - Number(a.losesTraffic) ||
     b.podCount - a.podCount ||
     b.cause.since - a.cause.since ||
     (a.cause.id < b.cause.id ? -1 : 1)
