@@ -1,6 +1,6 @@
 /** Finds the mutating webhooks and policies that can have changed an object. */
 
-import type { Sources } from '#main/cluster/live/index.ts'
+import type { ClusterModel } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { readBinding, readPolicy } from '#shared/admission/model/policies.ts'
 import { type Rule, ruleMatches } from '#shared/admission/model/rules.ts'
@@ -28,7 +28,7 @@ type Match = Pick<Webhook, 'rules' | 'namespaceSelector' | 'objectSelector'> & {
 
 /** For a request that cannot be traced, because its original object is unknown. Ignores `matchConditions`. */
 export function findMutations(
-  sources: Sources,
+  sources: ClusterModel['sources'],
   { info, namespace, labels }: MutatedObject,
   operations: readonly string[] = ['CREATE', 'UPDATE'],
 ): readonly Mutation[] {
