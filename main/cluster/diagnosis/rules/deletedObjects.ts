@@ -31,7 +31,10 @@ export function findDeletion(model: ClusterModel, { code, responsibleObject }: C
 }
 
 /** The events of a workload outlive it, usually by an hour. */
-function findDeletedWorkload(model: ClusterModel, { namespace, name }: LinkedObject): Deletion | null {
+export function findDeletedWorkload(
+  model: ClusterModel,
+  { namespace, name }: Pick<LinkedObject, 'namespace' | 'name'>,
+): Deletion | null {
   if (!model.isLoaded(eventKind, namespace)) return null
   const events = itemsOf(
     model.sources.readKind('', 'Event', { namespace, fieldSelector: `involvedObject.name=${name}` }),

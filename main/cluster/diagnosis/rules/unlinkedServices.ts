@@ -12,6 +12,7 @@ import { longRunningWorkloads, podPorts } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { findIntendedName } from '#shared/text/index.ts'
 import { createExplanation, type Explanation, explainMissing } from './causes.ts'
+import { findDeletedWorkload } from './deletedObjects.ts'
 import { findNearMiss } from './nearMiss.ts'
 
 const workloadKinds = longRunningWorkloads.map(internKind)
@@ -30,7 +31,9 @@ export function explainUnlinkedService(service: GraphResource, model: ClusterMod
   if (link === undefined) return explainLostSelector(service, model)
   if (!model.isMissing(link)) return explainMisspelledPort(service, link, model)
   const nearMiss = findNearMiss(model, service)
-  return nearMiss && (nearMiss.isMisspelled || nearMiss.workload.name === service.name)
+  return nearMiss?.isMisspelled ||
+    nearMiss?.workload.name === service.name ||
+    findDeletedWorkload(model, service)
     ? explainMissing(service, link)
     : null
 }
