@@ -178,13 +178,13 @@ function describeShortage(
   const request = requestOf(pod, name)
   const largest = Math.max(...nodes.map(node => allocatableOf(node, name)))
   if (request === 0) return ''
-  const [needed, available] = [request, largest].map(value => formatAmount(name, value))
+  const [needed, available] = [request, largest].map(value => formatQuantity(name, value))
   return request > largest
     ? `${label} requests ${needed} ${name}, and the largest eligible node has ${available}.`
     : `${label} requests ${needed} ${name}, and other Pods leave less than that on every eligible node. The largest has ${available} in total.`
 }
 
-function formatAmount(name: string, thousandths: number): string {
+function formatQuantity(name: string, thousandths: number): string {
   if (!/^(memory|ephemeral-storage|hugepages-.*)$/.test(name)) return String(thousandths / 1000)
   const mebibytes = thousandths / 1000 / 2 ** 20
   return mebibytes < 1024 ? `${Math.round(mebibytes)}Mi` : `${Number((mebibytes / 1024).toFixed(2))}Gi`
