@@ -2,12 +2,13 @@
 
 import {
   type ClusterModel,
+  createLink,
   type GraphResource,
   type Link,
   linkByName,
   type Symptom,
 } from '#main/cluster/model/index.ts'
-import { kinds } from '#shared/kinds/index.ts'
+import { kinds, referencesOf } from '#shared/kinds/index.ts'
 import {
   combine,
   createExplanation,
@@ -110,7 +111,27 @@ function explainMissingConfig(
     /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
   if (objectKind !== undefined)
     return explainMissingKey(model, linkFor(objectKind, objectName), key, { message, since })
-  return explainMissingLinks(pod, since, model)
+  return explainMissingLinks(pod, since, model) ?? explainMissingItem(pod, { message, since }, model)
+}
+
+/** The error for an item of a volume names the key, but not its ConfigMap or Secret. */
+function explainMissingItem(
+  pod: GraphResource,
+  report: Pick<Symptom, 'message' | 'since'>,
+  model: ClusterModel,
+): Explanation | null {
+  const [, type, key] = /references non-existent (config|secret) key: ([\w.-]+)/.exec(report.message) ?? []
+  const object = key === undefined ? undefined : model.readObject(pod)
+  if (key === undefined || object === undefined) return null
+  const [source, ...others] = referencesOf(object).filter(
+    ({ relation, kind, keys, isOptional }) =>
+      relation === 'mounts' &&
+      !isOptional &&
+      keys?.includes(key) &&
+      kind === (type === 'secret' ? kinds.secret : kinds.configMap),
+  )
+  if (source === undefined || others.some(({ name }) => name !== source.name)) return null
+  return explainMissingKey(model, createLink(model, source), key, report)
 }
 
 function explainMissingLinks(pod: GraphResource, since: number, model: ClusterModel): Explanation | null {

@@ -68,7 +68,10 @@ function draftObject(context: FixContext, link: Link): Draft | null {
   const values = toEmptyValues(listRequiredKeys(context.objects, link))
   switch (link.kind.key) {
     case '/ServiceAccount':
-      return { fields: {}, caveat: 'The Pods may also need its role bindings, pull Secrets or annotations.' }
+      return {
+        fields: {},
+        caveat: 'The ServiceAccount may also need role bindings, pull Secrets or annotations.',
+      }
     case '/ConfigMap':
       return { fields: { data: values }, needsInput: true }
     case '/Secret':
