@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { getSnapshotGap } from '#main/cluster/session/index.ts'
 import { getBuiltInResources } from '#main/offline/simulator/catalog/builtIn.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
@@ -111,9 +112,12 @@ async function checkCluster(
     ({ groupVersion, error }) => ({ resource: groupVersion, namespace: '', error, isMissing: false }),
   )
   const skippedTargets = reports.flatMap(({ skipped }) => skipped)
-  const { snapshotError } = source.api.session.state.get()
-  if (snapshotError)
-    skippedTargets.push({ resource: 'some objects', namespace: '', error: snapshotError, isMissing: false })
+  const state = source.api.session.state.get()
+  const gaps = targets.map(({ resource, name }) =>
+    name === undefined ? getSnapshotGap(state, resource) : undefined,
+  )
+  for (const error of new Set([state.snapshotError, ...gaps]))
+    if (error) skippedTargets.push({ resource: 'some objects', namespace: '', error, isMissing: false })
   return {
     items: reports.flatMap(({ items }) => items),
     skipped: [...skippedTargets, ...skippedGroups],

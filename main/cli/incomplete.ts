@@ -15,7 +15,25 @@ export function foldForbidden(messages: readonly string[]): readonly string[] {
   ]
 }
 
+/** Lines of the form `KIND: REASON` that differ only in the kind become one line. */
+function foldKinds(messages: readonly string[]): readonly string[] {
+  const lines = [...new Set(messages)].map(message => {
+    const [, kind = '', reason = message] = /^([A-Z][\w-]*|\d+ kinds): (.+)$/s.exec(message) ?? []
+    return {
+      message,
+      kind,
+      reason: kind === '' ? reason : reason.replace(/ no [\w-]+ objects/, ' no such objects'),
+    }
+  })
+  return [...Map.groupBy(lines, line => (line.kind === '' ? line : line.reason)).values()].flatMap(group =>
+    group.length === 1
+      ? group.map(({ message }) => message)
+      : `${group.map(({ kind }) => kind).join(', ')}: ${group[0]?.reason}`,
+  )
+}
+
 /** Prints why a result is incomplete on standard error. */
 export function printIncomplete(messages: Iterable<string>): void {
-  for (const message of foldForbidden([...messages])) console.error(`incomplete: ${oneLine(message)}`)
+  for (const message of foldKinds(foldForbidden([...messages])))
+    console.error(`incomplete: ${oneLine(message)}`)
 }

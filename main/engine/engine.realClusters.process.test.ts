@@ -1,12 +1,15 @@
 /** Scores the problem list on Cloud-OpsBench. The method is in docs/development/accuracy.md. */
+
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { diagnoseLists } from '#test/support/clusterModel.ts'
 import { sharedFolder } from '#test/support/sharedFolder.ts'
+import { isSoak } from '#test/support/soak.ts'
+import { warmCli } from '#test/support/warmCli.ts'
 
 type Label = Readonly<Record<'cause' | 'object' | 'pattern', string>>
 
@@ -24,11 +27,62 @@ function textOf({ title, detail, evidence }: ClusterProblem): string {
   return [title, detail, ...evidence.map(({ text }) => text)].join(' | ')
 }
 
-it.skipIf(!existsSync(archive))('names the injected faults of Cloud-OpsBench', { timeout: 120_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'real-clusters-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
+const folder = mkdtempSync(join(tmpdir(), 'real-clusters-'))
+const hasData = existsSync(archive)
+const runCli = warmCli()
+let labels: Readonly<Record<string, Label>> = {}
+
+beforeAll(() => {
+  if (!hasData) return
   execFileSync('tar', ['-xzf', archive, '-C', folder, '--strip-components=1'])
-  const labels: Record<string, Label> = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'))
+  labels = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'))
+}, 60_000)
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+async function runProblems(
+  path: string,
+): Promise<{ readonly rows: readonly string[]; readonly stderr: string }> {
+  const { stdout, stderr } = await runCli(['problems', '--snapshot', join(folder, path)], { home: folder })
+  const [summary = '', ...rows] = stdout.split('\n\n')
+  expect(summary).toMatch(/^(No|\d+) problem/)
+  expect(stderr).not.toMatch(/damaged|\.json/)
+  return { rows: rows.slice(0, Number.parseInt(summary, 10) || 0), stderr }
+}
+
+it.skipIf(!hasData).each([
+  ['support-bundle-kurl', [/keeps crashing.*Cause: Deployment velero\/velero/s]],
+  ['support-bundle-k3s', []],
+  [
+    'sonobuoy',
+    [
+      /Service nodeport-service selects no Pods/,
+      // Probably a false alarm: this test image can listen on a port that its Pods do not declare.
+      /targetPort 9376 of Service externalsvc is probably wrong/,
+      /Pod sonobuoy-e2e-job-\w+ failed/,
+      /No node matches .* Pod terminating-pod/,
+    ],
+  ],
+  ['insights', [/Pod router-default.*\[scheduling\].*Affects: ClusterOperator ingress/s]],
+])('finds the problems in the dump %s', { timeout: 60_000 }, async (name, patterns) => {
+  const { rows, stderr } = await runProblems(`dumps/${name}`)
+  expect(rows).toEqual(patterns.map(pattern => expect.stringMatching(pattern)))
+  expect(stderr.trim().split('\n').length).toBeLessThanOrEqual(3)
+})
+
+it.skipIf(!hasData)(
+  'names the injected faults through the CLI',
+  { timeout: isSoak ? 1_800_000 : 180_000 },
+  async () => {
+    for (const [file, { pattern }] of Object.entries(labels).filter(
+      (_, index) => isSoak || index % 10 === 0,
+    )) {
+      const { rows } = await runProblems(`cloud-opsbench/${file}`)
+      expect.soft(rows, file).toEqual([expect.stringMatching(new RegExp(pattern, 'is'))])
+    }
+  },
+)
+
+it.skipIf(!hasData)('names the injected faults of Cloud-OpsBench', { timeout: 120_000 }, () => {
   const missed: string[] = []
   const otherRows: string[] = []
   for (const [file, label] of Object.entries(labels)) {

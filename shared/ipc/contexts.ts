@@ -125,6 +125,7 @@ export interface SessionState {
   readonly serverVersion?: string
   /** Set if part of a snapshot was unreadable, so any list may be incomplete. */
   readonly snapshotError?: AppErrorBody | undefined
+  readonly partialLists?: PartialLists | undefined
   /** The username from SelfSubjectReview, if available. */
   readonly userName?: string
   /** Set only in the `ready` phase. */
@@ -151,3 +152,6 @@ export const contexts = {
   /** Saves a pasted kubeconfig in Gatehouse's data folder and adds its contexts. */
   'contexts.paste': method<null>()(z.strictObject({ text: z.string().max(4_000_000) })),
 }
+
+/** Why lists in an intact snapshot may lack objects, by `group/resource`. The key `*` applies to all lists. */
+export type PartialLists = Readonly<Record<string, AppErrorBody>>

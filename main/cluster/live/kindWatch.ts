@@ -1,4 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { getSnapshotGap } from '#main/cluster/session/index.ts'
 import type { SharedWatch, StoreFactory, Watches } from '#main/cluster/watch/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import { type ResourceInfo, resourceKey, toResource } from '#shared/kube/index.ts'
@@ -125,7 +126,7 @@ export class KindWatch<Summary> {
       if (stale.length > 0)
         return { ...base, state: 'stale', since, error, namespaces: stale.map(({ namespace }) => namespace) }
     }
-    const { snapshotError } = this.#options.api.session.state.get()
+    const snapshotError = resource && getSnapshotGap(this.#options.api.session.state.get(), resource)
     const loadState = loadStateOf(phase, this.#primary.watch.isSynced)
     return { ...base, ...loadState, ...(snapshotError && { error: snapshotError }) }
   }

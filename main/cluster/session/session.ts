@@ -303,7 +303,7 @@ class Session implements OwnedSession {
       context: this.context,
       phase: 'ready',
       since: this.#options.clock.now(),
-      ...(this.#target.type === 'socket' && { snapshotError: this.#target.getLoadError?.() }),
+      ...(this.#target.type === 'socket' && this.#target.getGaps?.()),
       ...(serverVersion === '' ? {} : { serverVersion }),
       ...(userName === undefined ? {} : { userName }),
     })

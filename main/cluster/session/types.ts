@@ -15,7 +15,7 @@ export type SessionTarget =
        * @throws AppError
        */
       readonly ready?: () => Promise<void>
-      readonly getLoadError?: () => SessionState['snapshotError']
+      readonly getGaps?: () => Pick<SessionState, 'snapshotError' | 'partialLists'>
     }
 
 /** An opaque token that authorizes one write. Only tokens created by `createConsent` are valid. */

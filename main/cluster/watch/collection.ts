@@ -1,6 +1,6 @@
 import type { Buffer } from 'node:buffer'
 import { type ApiClient, listPages } from '#main/cluster/api/index.ts'
-import type { ApiRequest } from '#main/cluster/session/index.ts'
+import { type ApiRequest, getSnapshotGap } from '#main/cluster/session/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import type { ProbeSource } from './bufferingDetector.ts'
@@ -459,7 +459,10 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     const { heartbeat, buffering } = this.#environment
     heartbeat.add(this)
     if (fallback === 'unconfirmed' || buffering.state.get() === 'buffered') buffering.verify()
-    this.#phases.setLive(fallback, this.#api.session.state.get().snapshotError)
+    this.#phases.setLive(
+      fallback,
+      getSnapshotGap(this.#api.session.state.get(), this.#requests.target.resource),
+    )
   }
 
   #streamTimeoutMs(): number {

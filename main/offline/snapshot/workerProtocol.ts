@@ -1,6 +1,6 @@
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { SnapshotProblem, SnapshotStatus } from '#shared/ipc/index.ts'
+import type { PartialLists, SnapshotProblem, SnapshotStatus } from '#shared/ipc/index.ts'
 
 /** The worker serves either the built-in sample cluster or a snapshot read from files. */
 export type SnapshotWorkerData = SampleWorkerOptions | SnapshotWorkerOptions
@@ -41,6 +41,7 @@ export type SnapshotWorkerMessage =
       readonly kindCount: number
       readonly includedKinds: readonly string[]
       readonly latestTimestamp: number
+      readonly partialLists: PartialLists
       readonly hasDataLoss: boolean
       readonly report: SnapshotLoadReport
     }

@@ -5,6 +5,7 @@ import { findDenials } from '#shared/admission/trace/denials.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { explainBlockedRequest, type FailedRequest, findObject } from './blockedRequests.ts'
 import { createExplanation, type Explanation, minuteMs, type RuleContext, toLink } from './causes.ts'
+import { explainNamedPod } from './namedPods.ts'
 
 /** Controllers retry at least every 1,000 s, so an older event means that the failure has ended. */
 const maxEventAgeMs = 20 * minuteMs
@@ -54,7 +55,8 @@ export function refineStatus(
     since,
   }
   return (
-    explainReportedErrors(messages, request, context) ?? {
+    explainReportedErrors(messages, request, context) ??
+    explainNamedPod(resource, detail, context) ?? {
       ...status,
       cause: { ...status.cause, detail: messages[0] ?? '' },
     }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import type { Worker } from 'node:worker_threads'
 import { isOutOfMemory, spawnWorker } from '#main/platform/workers/spawn.ts'
 import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
-import type { Snapshot } from '#shared/ipc/index.ts'
+import type { PartialLists, Snapshot } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createPrivateAddress, type SocketAddress } from '../address.ts'
 import { getMemoryLimit, outOfMemoryError } from '../memory.ts'
@@ -36,6 +36,7 @@ export class OpenSnapshot {
   #rejectReady: (error: AppError) => void = () => undefined
   #isClosed = false
   #isDamaged = false
+  #partialLists: PartialLists | undefined
   #state: LoadState = { status: { phase: 'closed' }, problems: [], problemCount: 0 }
 
   constructor(options: OpenSnapshotOptions) {
@@ -59,6 +60,10 @@ export class OpenSnapshot {
     if (this.#isClosed) return Promise.reject(this.#closedError())
     this.#ready ??= this.#start()
     return this.#ready
+  }
+
+  get partialLists(): PartialLists | undefined {
+    return this.#partialLists
   }
 
   get isDamaged(): boolean {
@@ -128,6 +133,7 @@ export class OpenSnapshot {
       case 'read': {
         const { fileCount, objectCount, kindCount, includedKinds, latestTimestamp, report } = message
         this.#isDamaged = message.hasDataLoss
+        this.#partialLists = Object.keys(message.partialLists).length > 0 ? message.partialLists : undefined
         this.#setState(
           { phase: 'ready', fileCount, objectCount, kindCount, resources: includedKinds, latestTimestamp },
           report,

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises'
 import path from 'node:path'
 import { Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
-import type { ContextEntry, Snapshot } from '#shared/ipc/index.ts'
+import type { ContextEntry, SessionState, Snapshot } from '#shared/ipc/index.ts'
 import { type ContextId, omitUndefined } from '#shared/kube/index.ts'
 import { getSnapshotNames } from './names.ts'
 import { OpenSnapshot } from './openSnapshot.ts'
@@ -32,7 +32,7 @@ export interface SnapshotEndpoint {
   readonly socketPath: string
   /** @throws AppError if the snapshot cannot be read or was closed */
   readonly ready: () => Promise<void>
-  readonly getLoadError: () => AppErrorBody | undefined
+  readonly getGaps: () => Pick<SessionState, 'snapshotError' | 'partialLists'>
 }
 
 const damagedSnapshotError: AppErrorBody = {
@@ -126,7 +126,10 @@ export class SnapshotRegistry {
     return {
       socketPath: await openSnapshot.socketPath(),
       ready: () => openSnapshot.ready(),
-      getLoadError: () => (openSnapshot.isDamaged ? damagedSnapshotError : undefined),
+      getGaps: () => ({
+        snapshotError: openSnapshot.isDamaged ? damagedSnapshotError : undefined,
+        partialLists: openSnapshot.partialLists,
+      }),
     }
   }
 

@@ -3,7 +3,8 @@ export type FileCategory = 'objects' | 'log' | 'other'
 
 const manifestNamePattern = /\.(?:ya?ml|json|jsonl|ndjson)$/i
 const logNamePattern = /(?:\.log(?:\.[\w.-]+)?|\.logs?\.txt|\/logs?\.txt|\.journal|\/journal)$/i
-const logFolderPattern = /\/(?:audit_logs|host_service_logs|node_logs)\//
+const logFolderPattern =
+  /\/(?:audit_logs|host_service_logs|node_logs)\/|\/(?:podlogs\/[^/]+|pods)\/[^/]+\/logs\/[^/]+\.txt$/
 
 export function classifyFile(path: string): FileCategory {
   const posixPath = path.includes('\\') ? path.replaceAll('\\', '/') : path

@@ -7,12 +7,13 @@ import { syntaxMessages } from '#shared/manifest/syntax/errors.ts'
 import type { Anchors } from '#shared/manifest/syntax/nodes.ts'
 import { findOversizedFile } from '#shared/manifest/syntax/stream.ts'
 import { LimitExceededError } from './files.ts'
+import type { LayoutFile } from './layouts.ts'
 import type { Limits } from './limits.ts'
-import type { ObjectCollector } from './objectCollector.ts'
+import { isUnrelatedValue, type ObjectCollector, type SourceLocation } from './objectCollector.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
 import { SlabAllocator } from './slabs.ts'
-import type { SplitSink } from './splitSink.ts'
+import type { LogWriter, SplitSink } from './splitSink.ts'
 
 interface KindlessItem {
   readonly bytes: Buffer
@@ -22,12 +23,15 @@ interface KindlessItem {
 export interface DocumentReaderOptions {
   readonly file: string
   readonly hint: PathHint | null
+  readonly layout: LayoutFile | null
+  /** The file is read only because its first lines resemble a manifest. */
+  readonly isGuess: boolean
   readonly format: 'json' | 'yaml'
   readonly collector: ObjectCollector
   readonly problems: Problems
   readonly limits: Limits
   /** Called for each log section found between objects. */
-  readonly onLog: () => void
+  readonly onLog: SplitSink['onLog']
   readonly onProgress: () => void
 }
 
@@ -36,6 +40,7 @@ export class DocumentReader implements SplitSink {
   readonly #options: DocumentReaderOptions
   /** Items without a kind, buffered until the list's kind is known. */
   #kindlessItems: KindlessItem[] = []
+  #hasItems = false
   #slabs = new SlabAllocator()
   /** An item of a List may refer to an anchor in an earlier item. */
   readonly #anchors: Anchors = new Map()
@@ -78,20 +83,24 @@ export class DocumentReader implements SplitSink {
   }
 
   onItem(text: Buffer, line: number): void {
+    this.#hasItems = true
     this.#catchStackOverflow(line, () => this.#readItem(text, line))
   }
 
   onListEnd(text: Buffer, line: number, gap?: LineGap): void {
     this.#catchStackOverflow(line, () => this.#finishList(text, line, gap))
+    this.#hasItems = false
     this.#anchors.clear()
   }
 
   onProblem(line: number, message: string): void {
-    this.#options.problems.add(this.#options.file, line, message)
+    const { collector, problems, file, isGuess } = this.#options
+    if (isGuess) collector.reportNonObject(this.#locationAt(line), message)
+    else problems.add(file, line, message)
   }
 
-  onLog(): void {
-    this.#options.onLog()
+  onLog(header: string): LogWriter | undefined {
+    return this.#options.onLog(header)
   }
 
   /** Reports a stack overflow as a problem with this document, so that the others are still read. */
@@ -126,10 +135,14 @@ export class DocumentReader implements SplitSink {
     const kind = stringOf(listFields.kind)
     // kubectl writes `kind` after `items`.
     if (kind === '' && format === 'yaml')
-      this.onProblem(line, 'The list that starts on this line has no kind field. The file may be truncated.')
-    collector.recordListKind(listFields)
+      collector.reportNonObject(
+        this.#locationAt(line),
+        'The list that starts on this line has no kind field. The file may be truncated.',
+      )
+    collector.recordListKind(
+      this.#hasItems ? listFields : collector.inferType({ ...listFields, items: [] }, this.#locationAt(line)),
+    )
     if (kindlessItems.length === 0) return
-    const parseItem = ({ bytes }: KindlessItem): unknown => parseJsonExact(bytes.toString('utf8'))
     if (kind.endsWith('List'))
       for (const item of kindlessItems) {
         collector.addDocument({ ...listFields, items: [parseItem(item)] }, this.#locationAt(item.line))
@@ -138,11 +151,34 @@ export class DocumentReader implements SplitSink {
     // Not a List, but an object with an `items` field.
     else if (kind !== '')
       collector.addDocument({ ...listFields, items: kindlessItems.map(parseItem) }, this.#locationAt(line))
-    else this.onProblem(kindlessItems[0]?.line ?? line, 'Neither the list nor its items have a kind field.')
+    else this.#addUntypedItems(kindlessItems)
   }
 
-  #locationAt(line: number) {
-    return { file: this.#options.file, line, hint: this.#options.hint }
+  #addUntypedItems(items: readonly KindlessItem[]): void {
+    const { collector, file } = this.#options
+    let firstSkipped: SourceLocation | undefined
+    let isUnrelated = true
+    for (const item of items) {
+      const location = this.#locationAt(item.line)
+      const value = collector.inferType(fieldsOf(parseItem(item)), location)
+      if (stringOf(value.kind) !== '') collector.addDocument(value, location)
+      else {
+        collector.bundles.addSettings(value, file)
+        firstSkipped ??= location
+        isUnrelated &&= isUnrelatedValue(value)
+      }
+    }
+    if (firstSkipped)
+      collector.reportNonObject(
+        firstSkipped,
+        'Neither the list nor its items have a kind field.',
+        isUnrelated,
+      )
+  }
+
+  #locationAt(line: number): SourceLocation {
+    const { file, hint, layout } = this.#options
+    return { file, line, hint, layout }
   }
 
   /** Returns the first line that is not blank or a comment. */
@@ -193,6 +229,10 @@ export class DocumentReader implements SplitSink {
     this.onProblem(result.line, result.message)
     return []
   }
+}
+
+function parseItem({ bytes }: KindlessItem): unknown {
+  return parseJsonExact(bytes.toString('utf8'))
 }
 
 function looksLikeObject(value: unknown): boolean {

@@ -2,6 +2,7 @@ import { type Dirent, readdirSync, type Stats } from 'node:fs'
 import { lstat, realpath, stat } from 'node:fs/promises'
 import path from 'node:path'
 import type { Limits } from './limits.ts'
+import { parseLogPath } from './logFiles.ts'
 import { describeReadError, type Problems } from './problems.ts'
 
 export interface DiskFile {
@@ -40,7 +41,9 @@ export async function listFiles(
     const realPath = await tryRealpath(file)
     if (realPath === null || !roots.some(root => isWithin(realPath, root)))
       problems.add(file, 0, 'Skipped a symlink that points outside the opened folder.')
-    else if (stats.isFile()) candidates.push({ path: file, realPath, isExplicit })
+    // A support bundle links to its logs from other folders. Only the real path names the Pod.
+    else if (stats.isFile())
+      candidates.push({ path: parseLogPath(realPath) ? realPath : file, realPath, isExplicit })
     else if (stats.isDirectory())
       await addFolder(path.join(file, '_').slice(0, -1), path.join(realPath, path.sep))
     else if (isExplicit) problems.add(file, 0, 'Not a file or folder.')

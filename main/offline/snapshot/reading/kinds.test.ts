@@ -359,9 +359,7 @@ it('reads kubectl cluster-info dump output as a folder or a single stream', asyn
       problems: [],
       kubeletVersion: 'v1.30.2',
     })
-    expect(notes[0]).toBe(
-      input.endsWith('tree') ? '1 container log can be viewed from its Pod.' : '1 log was skipped.',
-    )
+    expect(notes[0]).toBe('1 container log can be viewed from its Pod.')
   }
 })
 

@@ -10,6 +10,7 @@ export class BuiltInKinds {
   readonly #byGvk = new Map<string, KnownKind>()
   readonly #byGroupKind = new Map<string, KnownKind>()
   readonly #byKind = new Map<string, KnownKind>()
+  readonly #byName = new Map<string, KnownKind>()
   readonly #canonicalNames = new Map<string, string>()
 
   constructor() {
@@ -24,10 +25,18 @@ export class BuiltInKinds {
           if (!this.#byGroupKind.has(`${group}/${kind}`)) this.#byGroupKind.set(`${group}/${kind}`, entry)
           if (!this.#byKind.has(kind)) this.#byKind.set(kind, entry)
         }
+    for (const entry of this.#byKind.values())
+      this.#byName.set(entry.resource, entry).set(entry.kind.toLowerCase(), entry)
   }
 
   find(group: string, version: string, kind: string): KnownKind | null {
     return this.#byGvk.get(`${group}/${version}/${kind}`) ?? null
+  }
+
+  /** Finds a kind by its singular or plural in any case, optionally within one group. */
+  findByName(name: string, group?: string): KnownKind | null {
+    const entry = this.#byName.get(name.toLowerCase()) ?? null
+    return entry === null || group === undefined ? entry : this.findInAnyVersion(group, entry.kind)
   }
 
   /** The correct capitalization of a built-in kind. Other kinds are returned unchanged. */

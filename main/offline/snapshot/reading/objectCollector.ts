@@ -14,8 +14,11 @@ import {
 import { fillEmptyLabels } from '#shared/manifest/emptyLabels.ts'
 import { listItems } from '#shared/manifest/lists.ts'
 import { notAnObjectMessage } from '#shared/manifest/parse.ts'
+import { Bundles } from './bundles.ts'
+import { withInferredType } from './inferType.ts'
 import type { BuiltInKinds } from './kinds.ts'
 import { isKustomizeConfig } from './kustomization.ts'
+import type { LayoutFile } from './layouts.ts'
 import { normalizeObject } from './normalizeObject.ts'
 import type { PathHint } from './pathHint.ts'
 import type { Problems } from './problems.ts'
@@ -27,6 +30,7 @@ export interface SourceLocation {
   /** 1-based, or 0 if unknown. */
   readonly line: number
   readonly hint: PathHint | null
+  readonly layout: LayoutFile | null
 }
 
 /** A serialized object, with the fields needed to pick the newer of two duplicates. */
@@ -59,6 +63,7 @@ export class ObjectCollector {
   readonly kinds = new Map<string, KindBucket>()
   /** Files that contain Kustomize configuration instead of objects. */
   readonly kustomizations = new Set<string>()
+  readonly bundles: Bundles
   readonly #problems: Problems
   readonly #builtInKinds: BuiltInKinds
   readonly #maxBytes: number
@@ -71,6 +76,7 @@ export class ObjectCollector {
     this.#problems = problems
     this.#builtInKinds = builtInKinds
     this.#maxBytes = maxBytes
+    this.bundles = new Bundles(builtInKinds)
   }
 
   get objectCount(): number {
@@ -90,11 +96,29 @@ export class ObjectCollector {
   /** Adds an object or a List. Anything else is reported as a problem. */
   addDocument(value: unknown, location: SourceLocation): void {
     if (value === null || value === undefined) return
-    for (const { value: item } of listItems(fillEmptyLabels(value))) {
-      if (isMapping(item)) this.#addObject(item, location)
-      else this.#problems.add(location.file, location.line, notAnObjectMessage)
+    // A bundle's YAML files can have an array of objects.
+    for (const document of location.layout !== null && Array.isArray(value) ? value : [value]) {
+      const typed = isMapping(document) ? this.inferType(document, location) : document
+      for (const { value: item } of listItems(fillEmptyLabels(typed))) {
+        if (isMapping(item)) this.#addObject(item, location)
+        else this.reportNonObject(location, notAnObjectMessage)
+      }
+      this.recordListKind(fieldsOf(typed))
     }
-    this.recordListKind(fieldsOf(value))
+  }
+
+  inferType(value: Fields, { layout }: SourceLocation): Fields {
+    return withInferredType(value, layout?.type ?? null, this.#builtInKinds)
+  }
+
+  /** Unrelated content means that no object was lost, unless the file's path promises objects. */
+  reportNonObject(
+    { file, line, layout }: Omit<SourceLocation, 'hint'>,
+    message: string,
+    isUnrelated = false,
+  ): void {
+    if (!this.bundles.isAuxiliary(file))
+      this.#problems.addNonObject(file, line, message, isUnrelated && !layout?.root)
   }
 
   /** Records the kind of a typed List: an empty one shows that the kind has no objects. */
@@ -115,8 +139,9 @@ export class ObjectCollector {
     const kind = stringOf(value.kind)
     const typeError = this.#validateTypeMeta(apiVersion, kind)
     if (typeError !== undefined) {
-      const isUnrelated = !['apiVersion', 'kind', 'metadata', 'items'].some(field => field in value)
-      this.#problems.add(file, line, typeError, isUnrelated ? 'unrelated' : undefined)
+      this.bundles.addSettings(value, file)
+      if (apiVersion && kind) this.#problems.add(file, line, typeError)
+      else this.reportNonObject(location, typeError, isUnrelatedValue(value))
       return
     }
     if (kind === 'Config' && ('clusters' in value || 'contexts' in value || 'users' in value)) {
@@ -128,7 +153,7 @@ export class ObjectCollector {
     const name = nameOf(metadata)
     if (name === '' || /[/%]/.test(version) || version === '' || /[/%\s]/.test(group)) {
       const problem = name === '' ? 'has no name (metadata.name)' : `has an invalid apiVersion: ${apiVersion}`
-      this.#problems.add(file, line, `This ${kind} ${problem}.`)
+      this.reportNonObject(location, `This ${kind} ${problem}.`, isUnrelatedValue(value))
       return
     }
     const tooLongField = findTooLongField({ group, version, name, namespace: stringOf(metadata.namespace) })
@@ -224,6 +249,14 @@ export class ObjectCollector {
     if (/^v\d+\.\d+/.test(version) && compareVersions(version, this.#kubeletVersion) > 0)
       this.#kubeletVersion = version
   }
+}
+
+/** Whether a value is a discovery response, or has none of the fields of an object. */
+export function isUnrelatedValue(value: Fields): boolean {
+  return (
+    /^API(?:Group|GroupList|ResourceList|Versions)$/.test(stringOf(value.kind)) ||
+    !['apiVersion', 'kind', 'metadata', 'items'].some(field => field in value)
+  )
 }
 
 function findTooLongField(fields: Readonly<Record<'group' | 'version' | 'name' | 'namespace', string>>) {

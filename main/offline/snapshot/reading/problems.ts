@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 import type { SnapshotProblem } from '#shared/ipc/index.ts'
 
@@ -5,7 +6,9 @@ import type { SnapshotProblem } from '#shared/ipc/index.ts'
 const maxProblems = 1000
 
 export class Problems {
-  readonly #items: SnapshotProblem[] = []
+  #items: SnapshotProblem[] = []
+  /** What `addNonObject` has added, by file. */
+  readonly #nonObjects = new Map<string, { count: number; harmlessCount: number; items: SnapshotProblem[] }>()
   #count = 0
   #harmlessCount = 0
 
@@ -35,6 +38,27 @@ export class Problems {
       ...(line > 0 ? { line } : {}),
       ...(harmlessReason === 'duplicate' ? { isDuplicate: true } : {}),
     })
+  }
+
+  /** Adds a problem about content that is not an object, which is normal in some files of a support bundle. */
+  addNonObject(file: string, line: number, message: string, isHarmless: boolean): void {
+    const added = getOrCreate(this.#nonObjects, file, () => ({ count: 0, harmlessCount: 0, items: [] }))
+    const index = this.#items.length
+    this.add(file, line, message, isHarmless ? 'unrelated' : undefined)
+    added.count++
+    if (isHarmless) added.harmlessCount++
+    added.items.push(...this.#items.slice(index))
+  }
+
+  /** Undoes `addNonObject`. An archive is read in order, so a file can precede those that identify its bundle. */
+  dismissNonObjects(isExpected: (file: string) => boolean): void {
+    for (const [file, { count, harmlessCount, items }] of this.#nonObjects) {
+      if (!isExpected(file)) continue
+      this.#count -= count
+      this.#harmlessCount -= harmlessCount
+      if (items.length > 0) this.#items = this.#items.filter(item => !items.includes(item))
+      this.#nonObjects.delete(file)
+    }
   }
 
   /** Adds a problem at the top, so it is listed even beyond `maxProblems`. For limits that stop the read. */

@@ -1,3 +1,4 @@
+import type { PartialLists } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { SnapshotLoadProgress } from '../workerProtocol.ts'
 import { checkArchiveLimits } from './archiveTotals.ts'
@@ -27,6 +28,10 @@ export interface ReadSnapshotResult extends LoadedSnapshot {
   /** The subset of `notes` about omissions that can affect admission results. */
   readonly warnings: readonly string[]
   readonly logs: LogFiles
+  /** Lists of which a bundle has only a selection. */
+  readonly selections: PartialLists
+  /** Lists that a bundle's collector could not read. */
+  readonly failedLists: PartialLists
 }
 
 const progressIntervalMs = 100
@@ -64,7 +69,9 @@ export async function readSnapshot(
     archiveError,
   })
   for (const file of files) await reader.read(file)
-  const { kubeletVersion, latestTimestamp } = collector
+  const { kubeletVersion, latestTimestamp, bundles } = collector
+  problems.dismissNonObjects(file => bundles.isAuxiliary(file))
+  const selections = bundles.findSelections(collector.kinds.values())
   const snapshot = finalizeSnapshot(collector, builtInKinds)
   const warnings = buildWarnings(collector.kustomizations.size)
   return {
@@ -73,6 +80,8 @@ export async function readSnapshot(
     kubeletVersion,
     latestTimestamp,
     logs,
+    selections,
+    failedLists: bundles.failedLists,
     notes: buildNotes(stats, snapshot, logs, warnings),
     warnings,
   }

@@ -63,6 +63,7 @@ export async function serveSnapshot(
       kindCount,
       includedKinds: [...includedKinds],
       latestTimestamp,
+      partialLists: { ...(!assumeComplete && snapshot.selections), ...snapshot.failedLists },
       hasDataLoss: problems.hasDataLoss,
       report: buildReport(snapshot),
     })

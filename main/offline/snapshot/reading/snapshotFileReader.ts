@@ -20,6 +20,7 @@ import {
 import { DocumentReader, type DocumentReaderOptions } from './documentReader.ts'
 import { type DiskFile, LimitExceededError } from './files.ts'
 import { isKustomizationFile } from './kustomization.ts'
+import type { LayoutFile } from './layouts.ts'
 import type { Limits } from './limits.ts'
 import type { LogFiles } from './logFiles.ts'
 import { SnapshotTooLargeError } from './objectCollector.ts'
@@ -112,7 +113,16 @@ export class SnapshotFileReader {
       throw archiveError
     } else if (type === 'zip') await this.#readZip(peeked, file)
     else if (type === 'tar') await this.#readTar(peeked, file)
-    else await this.#readText(peeked, file)
+    else await this.#readPlainFile(peeked, file)
+  }
+
+  async #readPlainFile(peeked: PeekResult, file: InputFile): Promise<void> {
+    const { bundles } = this.#options.collector
+    const layout = bundles.addFile(file.name)
+    if (!layout?.isErrorReport || layout.type === null) return this.#readText(peeked, file, layout)
+    await peeked.bytes.return(undefined)
+    const hasErrors = !/^(?:null|\[\s*\]|\{\s*\})?$/.test(peeked.head.toString().trim())
+    if (hasErrors) bundles.addFailure(layout.type, file.label)
   }
 
   #createNestedFile(file: InputFile, label: string): InputFile {
@@ -162,7 +172,7 @@ export class SnapshotFileReader {
     })
   }
 
-  async #readText({ head, bytes }: PeekResult, file: InputFile): Promise<void> {
+  async #readText({ head, bytes }: PeekResult, file: InputFile, layout: LayoutFile | null): Promise<void> {
     const { stats, problems, collector, limits, onProgress } = this.#options
     const { label, name, isExplicit } = file
     const { encoding, bomLength } = detectEncoding(head)
@@ -184,11 +194,17 @@ export class SnapshotFileReader {
     const reader = new DocumentReader({
       file: label,
       hint: parsePathHint(name),
+      layout,
+      isGuess: !isExplicit && category !== 'objects',
       format,
       collector,
       problems,
       limits,
-      onLog: () => stats.skippedLogs++,
+      onLog: header => {
+        const writer = this.#options.logs.addSection(header)
+        if (writer === undefined) stats.skippedLogs++
+        return writer
+      },
       onProgress,
     })
     const peeked = await peek(bytes, Math.min(getWholeFileLimit(format, name), limits.objectBytes))
@@ -210,7 +226,7 @@ export class SnapshotFileReader {
 
   #handleEmptyFile({ label, isExplicit }: InputFile, isManifest: boolean): void {
     if (isExplicit || (isManifest && !isKustomizationFile(label)))
-      this.#options.problems.add(label, 0, 'The file is empty.')
+      this.#options.collector.reportNonObject({ file: label, line: 0, layout: null }, 'The file is empty.')
     else this.#options.stats.skippedFiles++
   }
 }

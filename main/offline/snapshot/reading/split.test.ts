@@ -13,7 +13,7 @@ function split(format: 'json' | 'yaml', text: string, chunkSize: number, maxByte
     onItem: (bytes, line) => events.push(['item', bytes.toString(), line]),
     onListEnd: (bytes, line) => events.push(['listEnd', bytes.toString(), line]),
     onProblem: (line, message) => events.push(['problem', message.split(/[;:.]/)[0] ?? '', line]),
-    onLog: () => events.push(['log', '', 0]),
+    onLog: () => void events.push(['log', '', 0]),
   }
   const splitter = format === 'json' ? new JsonSplitter(sink, maxBytes) : new YamlSplitter(sink, maxBytes)
   const bytes = Buffer.from(text)

@@ -1,3 +1,4 @@
+import { truncatedLogMessage } from './logSection.ts'
 import { type SplitSink, type Splitter, tooLargeMessage } from './splitSink.ts'
 import { StrayTextScanner } from './strayText.ts'
 
@@ -30,7 +31,7 @@ const notCapturing = -1
 
 /**
  * Splits concatenated JSON values, and the elements of their `items` or of a top-level array, into separate
- * buffers without validating them. Also accepts flow-style YAML with comments, and skips the logs in `kubectl
+ * buffers without validating them. Also accepts flow-style YAML with comments, and the logs in `kubectl
  * cluster-info dump` output.
  */
 export class JsonSplitter implements Splitter {
@@ -67,12 +68,12 @@ export class JsonSplitter implements Splitter {
   }
 
   get isInLog(): boolean {
-    return this.#strayTextScanner.isInLog
+    return this.#strayTextScanner.log !== null
   }
 
   push(chunk: Buffer): void {
     if (this.#captureFrom !== notCapturing) this.#captureFrom = 0
-    for (let index = 0; index < chunk.length; index++) {
+    for (let index = this.#readLog(chunk, 0); index < chunk.length; index++) {
       if (this.#depth > 1 && !this.#isEscaped) index = findNextSignificant(chunk, index)
       const byte = chunk[index] ?? 0
       if (byte === newline) {
@@ -83,12 +84,15 @@ export class JsonSplitter implements Splitter {
       else if (this.#inComment) continue
       else if (this.#depth > 0) this.#scanStructure(chunk, index, byte)
       else if (this.#strayTextScanner.consume(byte, this.#line)) this.#beginValue(byte, index)
+      else index = this.#readLog(chunk, index + 1) - 1
     }
     if (this.#captureFrom !== notCapturing) this.#appendCapture(chunk.subarray(this.#captureFrom))
   }
 
   end(): void {
     this.#strayTextScanner.endLine()
+    if (this.#strayTextScanner.log?.hasEndMarker === false)
+      this.#sink.onProblem(this.#line, truncatedLogMessage)
     if (this.#depth === 0) return
     const isInItem = this.#itemDepth > 0 && this.#depth > this.#itemDepth
     const line = isInItem ? this.#captureLine : this.#valueLine
@@ -98,6 +102,17 @@ export class JsonSplitter implements Splitter {
     )
     // The earlier items are still valid.
     if (this.#itemDepth > 0 || this.#hadItems) this.#sink.onListEnd(emptyObject, this.#valueLine)
+  }
+
+  /** Returns the position after the current log, if there is one. */
+  #readLog(chunk: Buffer, from: number): number {
+    const { log } = this.#strayTextScanner
+    if (log === null) return from
+    const end = log.consume(chunk, from)
+    if (log.isOpen) return end
+    this.#line += log.lineCount
+    this.#strayTextScanner.log = null
+    return end
   }
 
   #scanString(byte: number): void {

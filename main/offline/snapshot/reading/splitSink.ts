@@ -9,8 +9,13 @@ export interface SplitSink {
   /** The enclosing list, with its items removed. */
   onListEnd(text: Buffer, line: number, gap?: LineGap): void
   onProblem(line: number, message: string): void
-  /** A log section was skipped. */
-  onLog(): void
+  /** A container log follows this marker line. The log is skipped unless a writer is returned. */
+  onLog(header: string): LogWriter | undefined
+}
+
+export interface LogWriter {
+  write(chunk: Buffer): void
+  end(): void
 }
 
 /** Incrementally splits a stream into objects, without buffering the whole input. */

@@ -1,6 +1,6 @@
 import { syntaxMessages } from '#shared/manifest/syntax/errors.ts'
+import { closingLine, LogSection, logStartMarker, truncatedLogMessage } from './logSection.ts'
 import { type SplitSink, type Splitter, tooLargeMessage } from './splitSink.ts'
-import { logEndMarker, logStartMarker } from './strayText.ts'
 import { YamlPartBuffer } from './yamlPartBuffer.ts'
 
 const newline = 0x0a
@@ -25,7 +25,7 @@ export class YamlSplitter implements Splitter {
   #partialLineBytes = 0
   #line = 0
   #itemColumn = -1
-  #state: 'document' | 'items' | 'log' = 'document'
+  #state: 'document' | 'items' = 'document'
   /** The document's first top-level key with its colon. Null before the first content. */
   #firstKey: string | null = null
   /** The document has `items` or `metadata`, so a repeated first key starts the next document. */
@@ -42,6 +42,7 @@ export class YamlSplitter implements Splitter {
   /** The part that exceeded the limit. Its remaining lines are dropped. */
   readonly #tooLarge = { document: false, item: false }
   #isAfterEndMarker = false
+  #log: LogSection | null = null
 
   constructor(sink: SplitSink, maxBytes: number) {
     this.#sink = sink
@@ -49,15 +50,15 @@ export class YamlSplitter implements Splitter {
   }
 
   get isInLog(): boolean {
-    return this.#state === 'log'
+    return this.#log !== null
   }
 
   push(chunk: Buffer): void {
-    let from = 0
-    for (let index = findLineEnd(chunk, 0); index >= 0; index = findLineEnd(chunk, from)) {
+    let from = this.#readLog(chunk, 0)
+    for (let index = findLineEnd(chunk, from); index >= 0; index = findLineEnd(chunk, from)) {
       if (this.#partialLine.length === 0) this.#processLine(chunk, from, index + 1)
       else this.#completePartialLine(chunk.subarray(from, index + 1))
-      from = index + 1
+      from = this.#readLog(chunk, index + 1)
     }
     // Stop buffering a line once it exceeds the limit.
     if (from === chunk.length || this.#partialLineBytes > this.#maxBytes) return
@@ -67,7 +68,18 @@ export class YamlSplitter implements Splitter {
 
   end(): void {
     if (this.#partialLine.length > 0) this.#completePartialLine(Buffer.alloc(0))
+    if (this.#log?.hasEndMarker === false) this.#sink.onProblem(this.#line + 1, truncatedLogMessage)
     this.#endDocument()
+  }
+
+  /** Returns the position after the current log, if there is one. */
+  #readLog(chunk: Buffer, from: number): number {
+    if (this.#log === null) return from
+    const end = this.#log.consume(chunk, from)
+    if (this.#log.isOpen) return end
+    this.#line += this.#log.lineCount
+    this.#log = null
+    return end
   }
 
   #completePartialLine(piece: Buffer): void {
@@ -79,10 +91,6 @@ export class YamlSplitter implements Splitter {
 
   #processLine(chunk: Buffer, from: number, to: number): void {
     this.#line++
-    if (this.#state === 'log') {
-      if (startsWith(chunk, from, logEndMarker)) this.#state = 'document'
-      return
-    }
     const column = columnOf(chunk, from)
     if (column === 0 && this.#consumeMarker(chunk, from, to)) return
     if (this.#isAfterEndMarker && column >= 0 && !startsWith(chunk, from, '%')) {
@@ -113,11 +121,11 @@ export class YamlSplitter implements Splitter {
     this.#removedLines = { afterLine: this.#line, lines: 0 }
   }
 
-  /** Handles a document separator or log start marker. Returns false for any other line. */
+  /** Handles a document separator or a marker of `cluster-info dump`. Returns false for any other line. */
   #consumeMarker(chunk: Buffer, from: number, to: number): boolean {
     const first = chunk[from]
     const isTriple = chunk[from + 1] === first && chunk[from + 2] === first
-    if (!isTriple) return false
+    if (!isTriple) return startsWith(chunk, from, closingLine)
     const fourth = chunk[from + 3]
     if (first === dash && (isEndOrSpace(fourth) || fourth === hash)) {
       this.#endDocument()
@@ -134,8 +142,7 @@ export class YamlSplitter implements Splitter {
     }
     if (!startsWith(chunk, from, logStartMarker)) return false
     this.#endDocument()
-    this.#state = 'log'
-    this.#sink.onLog()
+    this.#log = new LogSection(this.#sink.onLog(chunk.toString('latin1', from, Math.min(to, from + 512))))
     return true
   }
 

@@ -1,3 +1,4 @@
+import { closingLine, LogSection, logEndMarker, logStartMarker } from './logSection.ts'
 import type { SplitSink } from './splitSink.ts'
 
 const newline = 0x0a
@@ -6,27 +7,21 @@ const openBracket = 0x5b
 const isSeparator = (byte: number): boolean =>
   byte === 0x20 || byte === 0x0d || byte === 0x09 || byte === 0x2c
 
-export const logStartMarker = '==== START logs'
-export const logEndMarker = '==== END logs'
-
 /**
- * Scans the text between JSON values. Skips separators and the logs in `kubectl cluster-info dump` output,
+ * Scans the text between JSON values. Skips separators, finds the logs in `kubectl cluster-info dump` output,
  * and reports any other text at most once between two values.
  */
 export class StrayTextScanner {
   readonly #sink: SplitSink
-  /** The first 64 characters of the current line, which is enough to recognize a marker. */
+  /** The first 512 characters of the current line, which is enough to recognize a marker. */
   #linePrefix = ''
   #lineNumber = 0
-  #inLog = false
+  /** The log that begins after the last line. The splitter reads it, and then resets this field. */
+  log: LogSection | null = null
   #hasReported = false
 
   constructor(sink: SplitSink) {
     this.#sink = sink
-  }
-
-  get isInLog(): boolean {
-    return this.#inLog
   }
 
   /** Consumes a byte and returns true if it starts a JSON value. */
@@ -35,7 +30,7 @@ export class StrayTextScanner {
       this.endLine()
       return false
     }
-    if (this.#linePrefix === '' && !this.#inLog) {
+    if (this.#linePrefix === '') {
       if (byte === openBrace || byte === openBracket) {
         this.#hasReported = false
         return true
@@ -43,7 +38,7 @@ export class StrayTextScanner {
       if (isSeparator(byte)) return false
     }
     if (this.#linePrefix === '') this.#lineNumber = line
-    if (this.#linePrefix.length < 64) this.#linePrefix += String.fromCharCode(byte)
+    if (this.#linePrefix.length < 512) this.#linePrefix += String.fromCharCode(byte)
     return false
   }
 
@@ -51,14 +46,9 @@ export class StrayTextScanner {
     const text = this.#linePrefix
     this.#linePrefix = ''
     if (text === '') return
-    if (this.#inLog) {
-      this.#inLog = !text.startsWith(logEndMarker)
-      return
-    }
-    if (/^(---|\.\.\.|#)/.test(text) || text.startsWith(logEndMarker)) return
+    if (/^(---|\.\.\.|#)/.test(text) || text.startsWith(logEndMarker) || text.startsWith(closingLine)) return
     if (text.startsWith(logStartMarker)) {
-      this.#inLog = true
-      this.#sink.onLog()
+      this.log = new LogSection(this.#sink.onLog(text))
     } else if (!this.#hasReported) {
       this.#hasReported = true
       this.#sink.onProblem(this.#lineNumber, 'Invalid JSON: expected { or [.')

@@ -1,0 +1,11 @@
+import type { AppErrorBody } from '#shared/errors/index.ts'
+import type { SessionState } from '#shared/ipc/index.ts'
+import type { ResourceInfo } from '#shared/kube/index.ts'
+
+/** Returns why a snapshot's list of this resource may lack objects. */
+export function getSnapshotGap(
+  { snapshotError, partialLists }: SessionState,
+  { group, resource }: Pick<ResourceInfo, 'group' | 'resource'>,
+): AppErrorBody | undefined {
+  return snapshotError ?? partialLists?.[`${group}/${resource}`] ?? partialLists?.['*']
+}
