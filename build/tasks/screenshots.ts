@@ -20,7 +20,15 @@ interface Screenshot {
 }
 
 const screenshots: readonly Screenshot[] = [
-  { name: 'overview', path: 'overview' },
+  {
+    name: 'overview',
+    path: 'overview',
+    prepare: page =>
+      page
+        .getByRole('button', { name: /^Roll back/ })
+        .first()
+        .waitFor(),
+  },
   { name: 'map', path: 'map?namespace=shop' },
   {
     name: 'list',

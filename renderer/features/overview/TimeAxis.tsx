@@ -97,6 +97,7 @@ export function TimeAxis({ context, problems, changes, applications, takenAt }: 
           >
             <span className="ellipsis">{problem.title}</span>
             <span className={styles.track}>
+              {timeOf(problem) === 0 && 'Start unknown\u00a0'}
               <span className={styles.delay} style={{ width: percent(Math.max(0, start - changedAt)) }} />
               <span className={styles.bar} style={{ width: percent(1 - start) }} />
             </span>

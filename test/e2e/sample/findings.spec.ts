@@ -27,6 +27,7 @@ test('lists, filters and groups findings', async ({ page, open, context }) => {
     await expect(list.getByRole('group')).toHaveCount(1)
     await list.getByRole('option', { name: /blocks its own Pods/ }).click()
     await expect(page).toHaveURL(/finding=webhook-deadlock/)
+    await page.getByText('Other options').click()
     await page.getByRole('button', { name: 'Copy diff' }).click()
     await expect(page.getByRole('contentinfo')).toContainText('Copied the diff')
     expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('+  namespaceSelector:')
