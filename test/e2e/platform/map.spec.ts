@@ -48,7 +48,6 @@ test('shows all Online Boutique resources within three actions from Overview', a
     expect(titles).toEqual([...new Set(titles)])
     expect(titles).toEqual(expect.arrayContaining(['boutique', 'argocd', 'kube-prometheus (monitoring)']))
     expect(titles.join()).not.toMatch(/\b(k8s|main)\b/)
-    expect(await findIllegibleText(groups)).toEqual([])
   })
 
   await test.step('action 2: the group shows its twelve services', async () => {
@@ -77,6 +76,13 @@ test('shows all Online Boutique resources within three actions from Overview', a
   await test.step('a card shows the webhooks that act on its Pods', async () => {
     await graphItem(page, /^Deployment frontend,/).click()
     await expect(detailsPane(page).getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeInViewport()
+  })
+
+  await test.step('the groups of the whole cluster are legible', async () => {
+    await goTo(page, 'map?namespace=')
+    await expect(graphItem(page, /^argocd,/)).toBeVisible()
+    await expectMapPainted(page)
+    expect(await findIllegibleText(graphItem(page, /\d+ objects?$/))).toEqual([])
   })
 })
 
