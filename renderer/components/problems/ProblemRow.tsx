@@ -20,6 +20,8 @@ interface ProblemRowProps extends ProblemProps {
   readonly subject?: string
   /** Shown last in the expanded row. */
   readonly footer?: ReactNode
+  /** Keeps a row open when it moves to another list, as a restarting container's does. */
+  readonly expandedIds?: Set<string>
   readonly ref?: Ref<HTMLLIElement>
   /** Shown first in the expanded row. */
   readonly children?: ReactNode
@@ -34,9 +36,14 @@ export function ProblemRow({
   subject,
   footer,
   ref,
+  expandedIds,
   children,
 }: ProblemRowProps): ReactNode {
-  const [isExpanded, setIsExpanded] = useState(false)
+  const [isExpanded, setIsExpanded] = useState(expandedIds?.has(problem.id) ?? false)
+  const toggle = (): void => {
+    expandedIds?.[isExpanded ? 'delete' : 'add'](problem.id)
+    setIsExpanded(!isExpanded)
+  }
   const { title, detail, since } = problem
   const [sentence] = detail.slice(0, 400).split(/\n|\.(?:\s|$)/)
   const preview = [subject, !isExpanded && sentence].filter(Boolean).join(' · ')
@@ -44,12 +51,7 @@ export function ProblemRow({
   const chain = 'steps' in problem && problem.steps.length > 0 ? [] : problem.chain
   return (
     <li ref={ref} className={styles.row} data-problem={'when' in problem ? 'predicted' : 'current'}>
-      <button
-        type="button"
-        className={styles.toggle}
-        aria-expanded={isExpanded}
-        onClick={() => setIsExpanded(!isExpanded)}
-      >
+      <button type="button" className={styles.toggle} aria-expanded={isExpanded} onClick={toggle}>
         <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
         <StatusIcon tone={status.tone} />
         <span className="visually-hidden">{`${status.label}: `}</span>

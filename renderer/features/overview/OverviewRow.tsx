@@ -24,6 +24,7 @@ interface ProblemProps extends ContextProps {
 export interface OverviewRowProps extends ProblemProps {
   /** False while the problem list loads, so that the search for fixes does not delay it. */
   readonly canAdvise: boolean
+  readonly expandedIds: Set<string>
   readonly onPrecedingChange: (problemId: string, change: PrecedingChange | null) => void
 }
 
@@ -37,6 +38,7 @@ export const OverviewRow = memo(function OverviewRow({
   context,
   problem,
   canAdvise,
+  expandedIds,
   onPrecedingChange,
 }: OverviewRowProps): ReactNode {
   const { id, container } = problem
@@ -64,6 +66,7 @@ export const OverviewRow = memo(function OverviewRow({
   return (
     <ProblemRow
       ref={observe}
+      expandedIds={expandedIds}
       context={context}
       problem={bestFix || !(state.advice ?? state.error) ? { ...problem, suggestedFix: '' } : problem}
       subject={describeSubject(problem)}

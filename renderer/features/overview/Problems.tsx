@@ -44,7 +44,8 @@ export function Problems(props: ProblemsProps): ReactNode {
   }, [])
   const risks = selectWithClusterScope(props.risks.value?.risks ?? [], namespaces)
   const { blocked = [], down = [], atRisk = [] } = Object.groupBy([...problems, ...risks], getHarm)
-  const rowProps = { context, canAdvise, onPrecedingChange }
+  const [expandedIds] = useState(() => new Set<string>())
+  const rowProps = { context, expandedIds, canAdvise, onPrecedingChange }
   const notes = useRiskNotes(props, risks.length)
   return (
     <section
