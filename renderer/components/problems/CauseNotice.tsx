@@ -47,7 +47,15 @@ export function CauseNotice({ context, cause, affected }: CauseNoticeProps): Rea
   const problem = useProblems(context)?.problems.find(({ id }) => id === cause.id)
   const advice = useAdvice(
     context,
-    problem ?? { finding: '', chain: [responsibleObject], affected: affected ?? [], ...cause },
+    problem ?? {
+      finding: '',
+      chain: [responsibleObject],
+      affected: affected ?? [],
+      affectedCount: affected?.length ?? 0,
+      blocksRequests: false,
+      namespaces: [responsibleObject.namespace],
+      ...cause,
+    },
   )
   return (
     <div className={styles.notice} data-tone={tone} role="note" aria-label="Cause">

@@ -4,7 +4,14 @@ import { formatTimestamp, useNow } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { formatAddress } from '#renderer/routing/index.ts'
 import type { ClusterProblem, MapGroup, PrecedingChange } from '#shared/ipc/index.ts'
-import { type AxisChange, chooseSpan, labelWidth, positionChanges, positionOf } from './axis.ts'
+import {
+  type AxisChange,
+  type AxisMark,
+  chooseSpan,
+  labelWidth,
+  positionChanges,
+  positionOf,
+} from './axis.ts'
 import styles from './TimeAxis.module.css'
 
 export interface TimeAxisProps extends ContextProps {
@@ -55,35 +62,7 @@ export function TimeAxis({ context, problems, changes, applications, takenAt }: 
     <section className={styles.axis} aria-label="Time axis">
       <span className={styles.start}>{`${span.label} ${takenAt === null ? 'ago' : 'earlier'}`}</span>
       <div className={styles.line}>
-        {positionChanges([...preceding, ...deploys], end, span.ms).map(
-          ({ position, change, others, labelStart }) => (
-            <span key={`${change.time} ${change.detail}`}>
-              {labelStart !== null && (
-                <span
-                  className={styles.label}
-                  style={{
-                    left: percent(labelStart),
-                    width: percent(labelWidth),
-                    textAlign: labelStart < position ? 'right' : 'left',
-                  }}
-                >
-                  {others.length > 0 ? `${change.label} +${others.length}` : change.label}
-                </span>
-              )}
-              <a
-                className={styles.dot}
-                style={{ left: percent(position) }}
-                href={change.url}
-                title={[
-                  formatTimestamp(change.time),
-                  ...[change, ...others.slice(0, 9)].map(({ detail }) => detail),
-                ].join('\n')}
-              >
-                <span className="visually-hidden">{change.detail}</span>
-              </a>
-            </span>
-          ),
-        )}
+        {positionChanges([...preceding, ...deploys], end, span.ms).map(renderMark)}
       </div>
       {bars.map(problem => {
         const start = positionOf(problem.since || end, end, span.ms)
@@ -105,5 +84,35 @@ export function TimeAxis({ context, problems, changes, applications, takenAt }: 
         )
       })}
     </section>
+  )
+}
+
+function renderMark({ position, change, others, labelStart }: AxisMark): ReactNode {
+  return (
+    <span key={`${change.time} ${change.detail}`}>
+      {labelStart !== null && (
+        <span
+          className={styles.label}
+          style={{
+            left: percent(labelStart),
+            width: percent(labelWidth),
+            textAlign: labelStart < position ? 'right' : 'left',
+          }}
+        >
+          {others.length > 0 ? `${change.label} +${others.length}` : change.label}
+        </span>
+      )}
+      <a
+        className={styles.dot}
+        style={{ left: percent(position) }}
+        href={change.url}
+        title={[
+          formatTimestamp(change.time),
+          ...[change, ...others.slice(0, 9)].map(({ detail }) => detail),
+        ].join('\n')}
+      >
+        <span className="visually-hidden">{change.detail}</span>
+      </a>
+    </span>
   )
 }

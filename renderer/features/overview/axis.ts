@@ -6,7 +6,7 @@ export interface AxisChange {
 }
 
 /** Changes that are too close to draw apart. Positions are fractions of the axis. */
-interface AxisMark {
+export interface AxisMark {
   readonly position: number
   readonly change: AxisChange
   readonly others: AxisChange[]
