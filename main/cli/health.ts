@@ -112,11 +112,11 @@ async function checkCluster(
     ({ groupVersion, error }) => ({ resource: groupVersion, namespace: '', error, isMissing: false }),
   )
   const skippedTargets = reports.flatMap(({ skipped }) => skipped)
-  const state = source.api.session.state.get()
+  const { session } = source.api
   const gaps = targets.map(({ resource, name }) =>
-    name === undefined ? getSnapshotGap(state, resource) : undefined,
+    name === undefined ? getSnapshotGap(session, resource) : undefined,
   )
-  for (const error of new Set([state.snapshotError, ...gaps]))
+  for (const error of new Set([session.state.get().snapshotError, ...gaps]))
     if (error) skippedTargets.push({ resource: 'some objects', namespace: '', error, isMissing: false })
   return {
     items: reports.flatMap(({ items }) => items),

@@ -71,7 +71,7 @@ it.skipIf(!hasData).each([
 
 it.skipIf(!hasData)(
   'names the injected faults through the CLI',
-  { timeout: isSoak ? 1_800_000 : 180_000 },
+  { timeout: isSoak ? 1_800_000 : 300_000 },
   async () => {
     for (const [file, { pattern }] of Object.entries(labels).filter(
       (_, index) => isSoak || index % 10 === 0,

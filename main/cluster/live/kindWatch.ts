@@ -126,7 +126,7 @@ export class KindWatch<Summary> {
       if (stale.length > 0)
         return { ...base, state: 'stale', since, error, namespaces: stale.map(({ namespace }) => namespace) }
     }
-    const snapshotError = resource && getSnapshotGap(this.#options.api.session.state.get(), resource)
+    const snapshotError = resource && getSnapshotGap(this.#options.api.session, resource)
     const loadState = loadStateOf(phase, this.#primary.watch.isSynced)
     return { ...base, ...loadState, ...(snapshotError && { error: snapshotError }) }
   }

@@ -4,8 +4,9 @@ import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /** Returns why a snapshot's list of this resource may lack objects. */
 export function getSnapshotGap(
-  { snapshotError, partialLists }: SessionState,
+  session: { readonly state: { get(): SessionState } },
   { group, resource }: Pick<ResourceInfo, 'group' | 'resource'>,
 ): AppErrorBody | undefined {
+  const { snapshotError, partialLists } = session.state.get()
   return snapshotError ?? partialLists?.[`${group}/${resource}`] ?? partialLists?.['*']
 }

@@ -459,10 +459,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     const { heartbeat, buffering } = this.#environment
     heartbeat.add(this)
     if (fallback === 'unconfirmed' || buffering.state.get() === 'buffered') buffering.verify()
-    this.#phases.setLive(
-      fallback,
-      getSnapshotGap(this.#api.session.state.get(), this.#requests.target.resource),
-    )
+    this.#phases.setLive(fallback, getSnapshotGap(this.#api.session, this.#requests.target.resource))
   }
 
   #streamTimeoutMs(): number {

@@ -3,7 +3,10 @@ import type { PartialLists } from '#shared/ipc/index.ts'
 import { type Fields, stringOf, textAt } from '#shared/kube/index.ts'
 import type { BuiltInKinds, KnownKind } from './kinds.ts'
 import { type LayoutFile, parseLayoutPath, toPosixPath } from './layouts.ts'
-import type { KindBucket } from './objectCollector.ts'
+
+interface CollectedKind extends Pick<KnownKind, 'group' | 'kind'> {
+  readonly objects: ReadonlyMap<string, { readonly file: string }>
+}
 
 const selectionMessages: Partial<Record<LayoutFile['layout'], string>> = {
   insights: 'An Insights archive includes only selected objects. Others may exist in the cluster.',
@@ -55,7 +58,7 @@ export class Bundles {
   }
 
   /** The lists of which the bundles have only a selection, such as a Secret outside their resource folders. */
-  findSelections(buckets: Iterable<KindBucket>): PartialLists {
+  findSelections(buckets: Iterable<CollectedKind>): PartialLists {
     if (this.#selection !== undefined) return { '*': toError(this.#selection) }
     const lists: Record<string, AppErrorBody> = {}
     for (const { group, kind, objects } of this.#roots.size > 0 ? buckets : []) {
