@@ -12,6 +12,8 @@ export type FixAction =
       readonly kind: string
       readonly ref: ObjectRef
       readonly operations: readonly FixOperation[]
+      /** Set for a rollback, which the window plans as the `rollBack` operation. */
+      readonly revision?: number | undefined
     }
   | { readonly type: 'delete'; readonly kind: string; readonly ref: ObjectRef }
   /** YAML for the editor. If `needsInput` is set, it lacks values that only the user knows. */

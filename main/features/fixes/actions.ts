@@ -11,7 +11,7 @@ import type { Proposal } from './rules/proposal.ts'
 
 export function toAction(
   api: ApiClient,
-  { change: { before, after }, needsInput = false }: Proposal,
+  { change: { before, after }, needsInput = false, revision }: Proposal,
 ): FixAction | null {
   if (before === null) return { type: 'create', manifest: printYaml(after), needsInput }
   const { group, kind } = kindOf(before)
@@ -21,14 +21,10 @@ export function toAction(
   if (needsInput) return { type: 'edit', kind, ref }
   return after === null
     ? { type: 'delete', kind, ref }
-    : { type: 'patch', kind, ref, operations: createGuardedPatch(before, after) }
+    : { type: 'patch', kind, ref, revision, operations: createGuardedPatch(before, after) }
 }
 
-export function formatFixCommand(
-  action: FixAction,
-  { revision }: Proposal,
-  target: CommandTarget | null,
-): string {
+export function formatFixCommand(action: FixAction, target: CommandTarget | null): string {
   if (action.type === 'create') return ''
   const {
     resource: { resource, group },
@@ -40,6 +36,7 @@ export function formatFixCommand(
     ...(namespace === '' ? [] : ['-n', namespace]),
   ]
   const flags = action.type === 'patch' ? ['--type=json', '-p', JSON.stringify(action.operations)] : []
+  const revision = action.type === 'patch' ? action.revision : undefined
   const args =
     revision === undefined
       ? [action.type, ...object, ...flags]

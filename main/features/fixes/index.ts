@@ -39,7 +39,7 @@ export function createFixHandlers(deps: FixDependencies): HandlersOf<'fixes'> {
           ? inputVerdict
           : judge(proposal, await checkFix(deps, { context, problem, change }, signal))
         if (verdict === null) return []
-        const command = formatFixCommand(action, proposal, deps.getCommandTarget(context))
+        const command = formatFixCommand(action, deps.getCommandTarget(context))
         return [{ label, title, action, command, weakens, ...verdict }]
       }
       // Forecasts that run at the same time share their watches.
