@@ -6,7 +6,12 @@ import { describeNextStep, summarizeDenial } from '#shared/admission/trace/denia
 import { isMalfunction } from '#shared/admission/trace/denials.ts'
 import { findPastedErrors } from '#shared/admission/trace/pastedErrors.ts'
 import { formatGatehouseCommand } from '#shared/commands/index.ts'
-import { type CauseTarget, findProblemsBehind, needsProblems } from '#shared/ipc/index.ts'
+import {
+  type CauseTarget,
+  findProblemsBehind,
+  findProblemsQuoting,
+  needsProblems,
+} from '#shared/ipc/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
@@ -71,7 +76,10 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   const hasRootCause = denials.some(
     (denial, index) => results[index]?.targets.length && needsProblems(denial, text),
   )
-  const problems = hasRootCause ? await readProblems(source) : null
+  const otherError =
+    denials.length === 1 && denials[0]?.attribution.failure?.type === 'other' ? denials[0] : null
+  const problems = hasRootCause || otherError ? await readProblems(source) : null
+  const quoting = otherError ? findProblemsQuoting(text, otherError.namespace, problems) : []
   const incomplete = new Set(
     denials.length === 0
       ? [
@@ -84,7 +92,7 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   const notes = new Set<string>()
   for (const [index, { state, targets, note, gap, isUnrecognized }] of results.entries()) {
     const denial = denials[index]
-    if (denial === undefined) continue
+    if (denial === undefined || (quoting.length > 0 && (isUnrecognized || state === 'missing'))) continue
     if (
       isUnrecognized &&
       targets.length > 0 &&
@@ -106,7 +114,7 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     else if (targets.length === 0) causes.set(note, { object: null, rule: '', reason: note })
     else if (note !== '') notes.add(oneLine(note))
     for (const target of targets) {
-      const rootCauses = findProblemsBehind(denial, target, problems)
+      const rootCauses = findProblemsBehind(denial, target, problems).filter(item => !quoting.includes(item))
       if (isMalfunction(denial) && (!problems?.complete || problems.unreadable.length > 0))
         notes.add(describeIncompleteSearch(source))
       const lines = [target.title, ...indentLines(target.detail), ...rootCauses.flatMap(formatClusterProblem)]
@@ -119,9 +127,26 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
       })
     }
   }
+  for (const problem of quoting)
+    causes.set(formatClusterProblem(problem).map(oneLine).join('\n'), {
+      object: objectReference(api, problem.responsibleObject),
+      rule: '',
+      reason: problem.title,
+      isWarning: false,
+      problems: [problemToJson(api, problem)],
+    })
+  printReport(causes, notes, incomplete, options)
+  return incomplete.size === 0
+}
+
+function printReport(
+  causes: ReadonlyMap<string, object>,
+  notes: ReadonlySet<string>,
+  incomplete: ReadonlySet<string>,
+  options: WhyOptions,
+): void {
   const json = { version: 1, causes: [...causes.values()], notes: [...notes], incomplete: [...incomplete] }
   const report = [...causes.keys(), ...notes].join('\n\n') || 'No cause found.'
   console.log(options.output === 'json' ? JSON.stringify(json, null, 2) : report)
   printIncomplete(incomplete)
-  return incomplete.size === 0
 }

@@ -2,7 +2,7 @@ import { terminatingCrdKind } from '#shared/admission/trace/attribution.ts'
 import { type Denial, isMalfunction } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget } from './causes.ts'
 import type { ClusterProblem, ClusterProblems } from './map.ts'
-import { findProblemsForObject } from './selectProblems.ts'
+import { affectsNamespace, findProblemsForObject } from './selectProblems.ts'
 
 const isFailure = (denial: Denial): boolean =>
   isMalfunction(denial) || ['NamespaceLifecycle', terminatingCrdKind].includes(denial.attribution.kind)
@@ -32,5 +32,26 @@ export function findProblemsBehind(
       ) &&
         chain.at(-1)?.name === object.name &&
         (denial.namespace === '' || namespaces?.includes(denial.namespace) !== false)),
+  )
+}
+
+/** A shorter text, such as "timed out waiting for the condition", fits unrelated problems. */
+const minQuoteLength = 50
+
+/** The problems that report this very error, as when it was copied from an event or a condition. */
+export function findProblemsQuoting(
+  text: string,
+  namespace: string,
+  report: ClusterProblems | null,
+): readonly ClusterProblem[] {
+  const normalize = (line: string): string => line.replace(/\s+/g, ' ').trim()
+  const error = normalize(text)
+  if (error.length < minQuoteLength) return []
+  const isQuote = (line: string): boolean =>
+    line.length >= minQuoteLength && (line.includes(error) || error.includes(line))
+  return (report?.problems ?? []).filter(
+    problem =>
+      (namespace === '' || affectsNamespace(problem, namespace)) &&
+      problem.detail.split('\n').map(normalize).some(isQuote),
   )
 }

@@ -9,9 +9,14 @@ import { runSteps } from '#shared/async/index.ts'
 import { type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 
 const resources = getBuiltInResources()
+/** Lets tests summarize a custom resource. Discovery does not list it. */
+const ledgers = resources
+  .filter(({ kind }) => kind === 'ConfigMap')
+  .map(info => ({ ...info, group: 'books.example.com', kind: 'Ledger', resource: 'ledgers' }))
+const knownResources = [...resources, ...ledgers]
 const apis = {
   findKind: (group: string, kind: string) =>
-    resources.find(info => info.preferred && info.group === group && info.kind === kind) ?? null,
+    knownResources.find(info => info.preferred && info.group === group && info.kind === kind) ?? null,
 }
 const now = Date.parse('2026-01-02T00:00:00Z')
 

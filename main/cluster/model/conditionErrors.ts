@@ -16,3 +16,8 @@ export function listConditionErrors(object: KubeObject): readonly string[] {
     .flatMap(item => truncate(textAt(item, 'message').trim(), maxMessageLength) || [])
     .slice(0, maxConditions)
 }
+
+/** A cheap test that saves keeping and parsing most messages about Pods. */
+export function mayReportRejection(message: string): boolean {
+  return /forbidden: |denied (the )?request|failed calling webhook|conversion webhook for/.test(message)
+}

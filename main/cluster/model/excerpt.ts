@@ -26,7 +26,7 @@ function selectFields(kindKey: string, object: KubeObject): object | null {
         ? { spec: { ...extractFootprint(object), ...pick(spec, 'nodeSelector', 'affinity') } }
         : null
     case '/Node':
-      return { spec: pick(spec, 'taints', 'unschedulable'), status: pick(status, 'allocatable') }
+      return { spec: pick(spec, 'taints', 'unschedulable', 'podCIDR'), status: pick(status, 'allocatable') }
     case '/PersistentVolume':
     case '/PersistentVolumeClaim':
       return { spec, status: pick(status, 'phase') }

@@ -95,7 +95,7 @@ export interface GraphResource {
   readonly health: Health
   readonly symptom: Symptom | null // A sign of failure, used to find the root cause.
   readonly churn: Churn | null
-  /** Empty for Pods, and for healthy objects that are not being deleted. */
+  /** Empty for healthy objects that are not being deleted. */
   readonly conditionErrors: readonly string[]
   /** Can be set for a healthy Pod, whose containers may be between restarts. */
   readonly containerFaults: readonly ContainerFault[]
@@ -238,8 +238,8 @@ export function toGraphResource(
     symptom,
     churn: detectChurn(kind, object),
     conditionErrors:
-      kind !== podKind && (symptom !== null || isProblem(health.state))
-        ? listConditionErrors(object)
+      symptom !== null || isProblem(health.state)
+        ? reuseIfEqual(listConditionErrors(object), previous?.conditionErrors)
         : emptyList,
     containerFaults: kind === podKind ? detectContainerFaults(object, symptom?.since ?? 0) : emptyList,
     isFinished:

@@ -6,6 +6,7 @@
 export type { Churn } from './churn.ts'
 export { ClusterModel } from './clusterModel.ts'
 export { commonKinds } from './commonKinds.ts'
+export { mayReportRejection } from './conditionErrors.ts'
 export type { ContainerFault } from './containerFaults.ts'
 export { ResourceGraph } from './graph.ts'
 export {

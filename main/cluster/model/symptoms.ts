@@ -12,6 +12,7 @@ import {
   timeAt,
 } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
+import { mayReportRejection } from './conditionErrors.ts'
 
 export interface Symptom {
   readonly type:
@@ -94,7 +95,12 @@ export function detectSymptom(
 function detectEventSymptom(event: KubeObject): Symptom | null {
   const reason = textAt(event, 'reason')
   // Pods have most of the events, so only the useful ones are kept.
-  if (textAt(event, 'involvedObject', 'kind') === 'Pod' && !eventReasonPattern.test(reason)) return null
+  if (
+    textAt(event, 'involvedObject', 'kind') === 'Pod' &&
+    !eventReasonPattern.test(reason) &&
+    !mayReportRejection(textAt(event, 'message'))
+  )
+    return null
   const lastSeen =
     Math.max(
       timeAt(event, 'series', 'lastObservedTime'),

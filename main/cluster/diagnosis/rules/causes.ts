@@ -81,6 +81,12 @@ export function createExplanation(
   return { cause: { id, code, state, title, detail, responsibleObject: object, since } }
 }
 
+/** Puts the reasons that are not empty before the detail. */
+export function withReasons(explanation: Explanation, ...reasons: readonly string[]): Explanation {
+  const detail = [...reasons, explanation.cause.detail].filter(Boolean).join('\n')
+  return { ...explanation, cause: { ...explanation.cause, detail } }
+}
+
 /** Returns the first explanation, with the remaining distinct ones as its `others`. */
 export function combine(explanations: readonly (Explanation | null)[]): Explanation | null {
   const all = explanations.flatMap(item => (item === null ? [] : [item, ...(item.others ?? [])]))

@@ -1,4 +1,4 @@
-/** Explains an owner that keeps creating revisions, and an object that keeps being rewritten. */
+/** Explains an owner that keeps creating revisions or Pods, and an object that keeps being rewritten. */
 
 import {
   type Churn,
@@ -8,6 +8,7 @@ import {
   toLinkedObject,
 } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { getFieldManagers } from '#shared/kube/index.ts'
 import { createExplanation, type Explanation, minuteMs, type RuleContext } from './causes.ts'
 import { findMutations, formatMutations, toAdmissionObjects } from './mutations.ts'
@@ -18,6 +19,9 @@ const recentSyncMs = 15 * minuteMs
 const minRevisionsWithCollisions = 5
 const minRevisions = 10
 const maxInspectedObjects = 3
+const minRejectedPods = 10
+/** An owner can have thousands of rejected Pods. */
+const rejectedCounts = new WeakMap<RuleContext, Map<GraphResource, number>>()
 
 /** Uses the counters of the object, which can look healthy. */
 export function explainChurn(resource: GraphResource, context: RuleContext): Explanation | null {
@@ -46,6 +50,24 @@ export function explainEndlessRollout(owner: GraphResource, context: RuleContext
     '\n',
   )
   return { ...createExplanation('churn', owner, { title, detail, state: 'progressing' }), chain }
+}
+
+/** Empty unless the Pod's owner keeps replacing Pods that the kubelet rejects. */
+export function describeRejectionLoop(pod: GraphResource, context: RuleContext): string {
+  const { model, now } = context
+  const owner = model.graph.ownerOf(pod)
+  const replicas = Number(owner?.health.ready.split('/')[1])
+  if (owner === undefined || owner.isFinished || !replicas) return ''
+  const counts = getOrCreate(rejectedCounts, context, () => new Map<GraphResource, number>())
+  const isRejected = ({ symptom, created }: GraphResource): boolean =>
+    symptom?.type === 'rejected' &&
+    !/^(Failed|DeadlineExceeded)$/.test(symptom.detail) &&
+    now - created < recentMs
+  const count = getOrCreate(counts, owner, () => model.graph.childrenOf(owner).filter(isRejected).length)
+  // Losing every replica once is not a loop.
+  return count < Math.max(minRejectedPods, 3 * replicas)
+    ? ''
+    : `${owner.kind.kind} ${owner.name} keeps creating Pods: the kubelet rejected or evicted ${count} in 5 minutes.`
 }
 
 function listRecentRevisions(owner: GraphResource, { model, now }: RuleContext): readonly GraphResource[] {

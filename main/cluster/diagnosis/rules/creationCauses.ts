@@ -9,10 +9,17 @@ import {
 } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
+import { describeKnownError } from '#shared/admission/trace/knownErrors.ts'
 import { type GroupKind, kinds } from '#shared/kinds/index.ts'
 import { withAddedFields } from './addedFields.ts'
 import { explainBlockedRequest, stripErrorPrefix } from './blockedRequests.ts'
-import { createExplanation, type Explanation, explainMissing, type RuleContext } from './causes.ts'
+import {
+  createExplanation,
+  type Explanation,
+  explainMissing,
+  type RuleContext,
+  withReasons,
+} from './causes.ts'
 import { explainDefaultLimit } from './limitRanges.ts'
 import { toAdmissionObjects } from './mutations.ts'
 import { workloadOf } from './podCauses.ts'
@@ -41,6 +48,8 @@ export function explainCreateFailure(
   const workload = workloadOf(owner, context)
   const title = `${workload.kind.kind} ${workload.name} cannot create Pods`
   const fallback = createExplanation('create', workload, { title, detail: stripErrorPrefix(message), since })
+  const known = describeKnownError(message)
+  if (known !== '') return withReasons(fallback, known)
   const isLimitError = findDenials(message).some(({ attribution }) => attribution.kind === 'LimitRanger')
   return isLimitError
     ? withAddedFields(fallback, owner, symptom, context)

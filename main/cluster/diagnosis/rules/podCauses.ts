@@ -8,6 +8,7 @@ import {
   linkByName,
   type Symptom,
 } from '#main/cluster/model/index.ts'
+import { describeKnownError } from '#shared/admission/trace/knownErrors.ts'
 import { kinds, referencesOf } from '#shared/kinds/index.ts'
 import {
   combine,
@@ -16,9 +17,13 @@ import {
   explainMissing,
   type RuleContext,
   toUnlinkedObject,
+  withReasons,
 } from './causes.ts'
+import { describeRejectionLoop } from './churnCauses.ts'
 import { explainContainer, readyGraceMs, startGraceMs } from './containerCauses.ts'
-import { explainAbsentScheduler, explainPlacement } from './schedulingCauses.ts'
+import { describeAgentCrash, describePluginError } from './nodePlugins.ts'
+import { explainPodErrors } from './reportedErrors.ts'
+import { explainAbsentScheduler, explainHiddenMismatch, explainPlacement } from './schedulingCauses.ts'
 import { explainMultiAttach, explainPodClaims } from './volumeCauses.ts'
 
 export function explainPod(pod: GraphResource, context: RuleContext): Explanation | null {
@@ -29,26 +34,36 @@ export function explainPod(pod: GraphResource, context: RuleContext): Explanatio
   switch (type) {
     case 'noScheduler':
       return explainAbsentScheduler(pod, workload, context)
-    case 'unscheduled':
+    case 'unscheduled': {
+      const claims = explainPodClaims(pod, symptom, context)
       return combine([
-        explainPodClaims(pod, symptom, context) ?? explainPlacement(pod, workload, symptom, context),
+        claims ??
+          explainPodErrors(pod, workload, context, detail) ??
+          explainPlacement(pod, workload, symptom, context),
+        claims && explainHiddenMismatch(pod, workload, symptom, context),
         explainMissingLinks(pod, since, context.model),
       ])
+    }
     case 'rejected': {
       const title = `Pods of ${workload.kind.kind} ${workload.name} failed: ${reason}`
       // An eviction or a deadline also kills the containers.
       return (
         (reason === 'Failed' ? explainContainers(pod, workload, context) : null) ??
-        createExplanation('pod', workload, { title, detail, since })
+        withReasons(
+          createExplanation('pod', workload, { title, detail, since }),
+          describeKnownError(detail),
+          describeRejectionLoop(pod, context),
+        )
       )
     }
     default: {
       // The container statuses on a failed node are out of date.
       const cause = explainNodeFailure(pod, context) ?? explainContainers(pod, workload, context)
+      if (cause?.cause.code === 'crash') return withReasons(cause, describeAgentCrash(pod, context.model))
       if (cause !== null || pod.containerFaults.some(fault => fault.type !== 'restarted')) return cause
       return type === 'starting'
         ? explainSlowStart(pod, workload, symptom, context)
-        : explainNotReady(workload, symptom, context)
+        : explainNotReady(pod, workload, symptom, context)
     }
   }
 }
@@ -174,6 +189,8 @@ function explainSlowStart(
   if (warning === null && waitedMs < 10_000) return null
   const cause = explainMissingConfig(pod, { ...symptom, message: warning?.message ?? '' }, context)
   if (cause !== null || waitedMs < (warning === null ? startGraceMs : readyGraceMs)) return cause
+  const rejection = explainPodErrors(pod, workload, context, warning?.message)
+  if (rejection !== null) return rejection
   const workloadLabel = `${workload.kind.kind} ${workload.name}`
   if (warning === null)
     return createExplanation('start', workload, {
@@ -189,17 +206,25 @@ function explainSlowStart(
   const detail = warning.message.includes('OOM-killed')
     ? `The sandbox was OOM-killed, so the Pod’s memory limit is probably too low.\n${warning.message}`
     : warning.message
-  return explainMultiAttach(pod, model) ?? createExplanation('start', workload, { title, detail, since })
+  return (
+    explainMultiAttach(pod, model) ??
+    withReasons(
+      createExplanation('start', workload, { title, detail, since }),
+      describePluginError(pod, warning.message, context),
+    )
+  )
 }
 
 /** No container is at fault, as with an unmet readiness gate. */
 function explainNotReady(
+  pod: GraphResource,
   workload: GraphResource,
   { message, since }: Symptom,
-  { now }: RuleContext,
+  context: RuleContext,
 ): Explanation | null {
   const title = `Pods of ${workload.kind.kind} ${workload.name} are not ready`
-  return now - since < readyGraceMs
+  return context.now - since < readyGraceMs
     ? null
-    : createExplanation('probe', workload, { title, detail: message, since })
+    : (explainPodErrors(pod, workload, context) ??
+        createExplanation('probe', workload, { title, detail: message, since }))
 }

@@ -1,11 +1,25 @@
 /** Looks for a rejected request in all conditions and Warning events of an object that has a problem. */
 
-import { eventKind, type GraphResource, toLinkedObject } from '#main/cluster/model/index.ts'
+import {
+  eventKind,
+  type GraphResource,
+  mayReportRejection,
+  toLinkedObject,
+} from '#main/cluster/model/index.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
+import { describeKnownError } from '#shared/admission/trace/knownErrors.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { explainBlockedRequest, type FailedRequest, findObject } from './blockedRequests.ts'
-import { createExplanation, type Explanation, minuteMs, type RuleContext, toLink } from './causes.ts'
+import {
+  createExplanation,
+  type Explanation,
+  minuteMs,
+  type RuleContext,
+  toLink,
+  withReasons,
+} from './causes.ts'
 import { explainNamedPod } from './namedPods.ts'
+import { describeClaimTemplateChange } from './volumeCauses.ts'
 
 /** Controllers retry at least every 1,000 s, so an older event means that the failure has ended. */
 const maxEventAgeMs = 20 * minuteMs
@@ -54,13 +68,38 @@ export function refineStatus(
     description: `${resource.kind.kind} ${resource.name}`,
     since,
   }
+  const reasons = messages.map(
+    message => describeKnownError(message) || describeClaimTemplateChange(resource, message, context.model),
+  )
+  const index = Math.max(0, reasons.findIndex(Boolean))
   return (
     explainReportedErrors(messages, request, context) ??
-    explainNamedPod(resource, detail, context) ?? {
-      ...status,
-      cause: { ...status.cause, detail: messages[0] ?? '' },
-    }
+    explainNamedPod(resource, detail, context) ??
+    withReasons(
+      { ...status, cause: { ...status.cause, detail: messages[index] ?? '' } },
+      reasons[index] ?? '',
+    )
   )
+}
+
+/**
+ * Finds a rejected request that a Pod waits for, such as one of a scheduler, a network plugin or a readiness gate.
+ * @param message the error that is known to hold up the Pod. Without it, all conditions and events count.
+ */
+export function explainPodErrors(
+  pod: GraphResource,
+  workload: GraphResource,
+  context: RuleContext,
+  message?: string,
+): Explanation | null {
+  const since = pod.symptom?.since ?? 0
+  const messages = message === undefined ? listReportedErrors(pod, since, context) : [message]
+  const request = {
+    object: toLinkedObject(workload),
+    description: `${workload.kind.kind} ${workload.name}`,
+    since,
+  }
+  return explainReportedErrors(messages.filter(mayReportRejection), request, context)
 }
 
 function explainForbiddenRequest(

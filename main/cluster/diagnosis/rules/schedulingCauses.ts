@@ -19,6 +19,7 @@ type Report = Pick<Symptom, 'message' | 'since'>
 /** The failed node that the Pod waits for, or the result of comparing the Pod with the nodes. */
 interface Comparison {
   readonly failedNode?: GraphResource
+  readonly matchesNoNode?: boolean
   readonly title?: string
   readonly reason?: string
 }
@@ -85,21 +86,38 @@ export function explainPlacement(
   context: RuleContext,
 ): Explanation {
   const { cause } = explainUnscheduled(workload, report)
-  const { excerpt } = pod
-  if (excerpt === null) return { cause }
-  const {
-    failedNode,
-    title = cause.title,
-    reason = '',
-  } = getOrCreate(
-    getOrCreate(comparisons, context, () => new Map<string, Comparison>()),
-    JSON.stringify([workload.id, report.message, excerpt.spec]),
-    () => compareWithNodes(excerpt, `${workload.kind.kind} ${workload.name}`, report.message, context),
-  )
+  const { failedNode, title = cause.title, reason = '' } = getComparison(pod, workload, report, context)
   return (
     (failedNode && context.explain(failedNode)) ?? {
       cause: { ...cause, title, detail: `${reason}\n${cause.detail}`.trim() },
     }
+  )
+}
+
+/** The scheduler stops at an unbound PVC, before it compares the Pod with any node. */
+export function explainHiddenMismatch(
+  pod: GraphResource,
+  workload: GraphResource,
+  report: Report,
+  context: RuleContext,
+): Explanation | null {
+  const { matchesNoNode, title = '', reason } = getComparison(pod, workload, report, context)
+  return matchesNoNode
+    ? createExplanation('scheduling', workload, { title, detail: reason, since: report.since })
+    : null
+}
+
+function getComparison(
+  { excerpt }: GraphResource,
+  workload: GraphResource,
+  { message }: Report,
+  context: RuleContext,
+): Comparison {
+  if (excerpt === null) return {}
+  return getOrCreate(
+    getOrCreate(comparisons, context, () => new Map<string, Comparison>()),
+    JSON.stringify([workload.id, message, excerpt.spec]),
+    () => compareWithNodes(excerpt, `${workload.kind.kind} ${workload.name}`, message, context),
   )
 }
 
@@ -121,6 +139,7 @@ function compareWithNodes(
     .map(item => ({ ...item, taints: listUntoleratedTaints(pod, item.node) }))
   if (matching.length === 0)
     return {
+      matchesNoNode: true,
       title: `No node matches the node selector or affinity of ${label}`,
       reason: describeLabelMismatch(
         pod,

@@ -123,9 +123,51 @@ export function explainMultiAttach(pod: GraphResource, model: ClusterModel): Exp
   if (!pvc) return null
   return createExplanation('volume', pvc, {
     title: `PVC ${pvc.name} cannot be attached to a second node`,
-    detail: `The volume is ReadWriteOnce, and is attached to another node.\n${message}`,
+    detail: `${describeRolloutDeadlock(pod, pvc, model) || 'The volume is ReadWriteOnce, and is attached to another node.'}\n${message}`,
     since: pod.symptom?.since,
   })
+}
+
+function describeRolloutDeadlock(pod: GraphResource, pvc: GraphResource, model: ClusterModel): string {
+  const { graph } = model
+  const revision = graph.ownerOf(pod)
+  const deployment = revision && graph.ownerOf(revision)
+  // Several replicas would conflict with any strategy.
+  if (deployment?.kind.key !== 'apps/Deployment' || !deployment.health.ready.endsWith('/1')) return ''
+  const hasOldPod = model.findReferrers(pvc, podKind).resources.some(other => {
+    const owner = graph.ownerOf(other)
+    return (
+      other.symptom === null &&
+      !other.isFinished &&
+      owner &&
+      owner !== revision &&
+      graph.ownerOf(owner) === deployment
+    )
+  })
+  return hasOldPod
+    ? `The rolling update of Deployment ${deployment.name} keeps the old Pod until the new Pod is ready, but the old Pod has the ReadWriteOnce volume. Set strategy.type to Recreate.`
+    : ''
+}
+
+/** The API server does not say which immutable field of a StatefulSet an operator tried to change. */
+export function describeClaimTemplateChange(
+  owner: GraphResource,
+  message: string,
+  model: ClusterModel,
+): string {
+  const name = /"([a-z\d.-]+)" is invalid: spec: Forbidden: updates to statefulset spec/.exec(message)?.[1]
+  if (name === undefined) return ''
+  const listSizes = (value: unknown): readonly string[] =>
+    JSON.stringify(value ?? null).match(/(?<="(?:storage|storageSize|size)":")\d+[MGT]i?(?=")/g) ?? []
+  const statefulSet = model.readObject(
+    linkByName(model, { group: 'apps', kind: 'StatefulSet' }, owner.namespace, name),
+  )
+  const current = listSizes(at(statefulSet, 'spec', 'volumeClaimTemplates'))
+  const desired = listSizes(model.readObject(owner)?.spec)
+  // With several sizes, it is unknown which one belongs to this StatefulSet.
+  return current.length === 1 && desired.length === 1 && current[0] !== desired[0]
+    ? `${owner.kind.kind} ${owner.name} specifies ${desired[0]}, but StatefulSet ${name} has ${current[0]} in volumeClaimTemplates, which is immutable.`
+    : ''
 }
 
 export function hasReplicasWithClaim({ kind, health, links }: GraphResource): boolean {

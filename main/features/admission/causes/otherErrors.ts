@@ -1,6 +1,7 @@
 /** Explains errors that do not come from an admission rule, by the objects that they name. */
 
 import { formatNameList } from '#shared/admission/model/format.ts'
+import { describeKnownError } from '#shared/admission/trace/knownErrors.ts'
 import type { DenialCause } from '#shared/ipc/index.ts'
 import { selectorAt } from '#shared/kinds/index.ts'
 import {
@@ -40,6 +41,8 @@ const explainers: readonly (readonly [RegExp, Explainer])[] = [
 ]
 
 export function findOtherCause(input: ErrorInput): DenialCause {
+  const known = describeKnownError(input.text)
+  if (known !== '') return withExplanation(readNamed(input), known)
   for (const [pattern, explain] of explainers) {
     const match = pattern.exec(input.text)
     if (match !== null) return explain(input, match.slice(1))
