@@ -92,7 +92,12 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   const notes = new Set<string>()
   for (const [index, { state, targets, note, gap, isUnrecognized }] of results.entries()) {
     const denial = denials[index]
-    if (denial === undefined || (quoting.length > 0 && (isUnrecognized || state === 'missing'))) continue
+    const explanation = targets[0]?.detail ?? note
+    const isCovered = quoting.some(
+      ({ detail }) =>
+        isUnrecognized || state === 'missing' || (explanation !== '' && detail.includes(explanation)),
+    )
+    if (denial === undefined || isCovered) continue
     if (
       isUnrecognized &&
       targets.length > 0 &&
@@ -128,7 +133,7 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     }
   }
   for (const problem of quoting)
-    causes.set(formatClusterProblem(problem).map(oneLine).join('\n'), {
+    causes.set(formatClusterProblem(problem).map(oneLine).join('\n').trim(), {
       object: objectReference(api, problem.responsibleObject),
       rule: '',
       reason: problem.title,

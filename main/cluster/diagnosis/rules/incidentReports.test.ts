@@ -46,7 +46,9 @@ it.each([
 })
 
 it.each(['csi-taint', 'ip-leak', 'pod-cidr'])('reports %s without a guess if nodes are forbidden', name => {
-  expect(rowsOf(load(name), { Node: 'unreadable' })).toEqual([expect.not.stringMatching(/appears|probably/)])
+  expect(rowsOf(load(name), { Node: 'unreadable' })).toEqual([
+    expect.not.stringMatching(/appears|probably|leaked/),
+  ])
 })
 
 it.each([

@@ -13,6 +13,7 @@ import { getOrCreate } from '#shared/async/index.ts'
 import { podSpecOf } from '#shared/kinds/index.ts'
 import { at, itemsOf, type KubeObject } from '#shared/kube/index.ts'
 import { listUntoleratedTaints, matchesNodeAffinity } from '#shared/scheduling/index.ts'
+import { pluralize } from '#shared/text/index.ts'
 import type { RuleContext } from './causes.ts'
 
 /** The Pods of a node share one result. */
@@ -74,7 +75,7 @@ function describeFullRange(node: GraphResource, first: string, last: string, mod
   if (availability !== 'known') return ''
   const count = resources.filter(({ isFinished }) => !isFinished).length
   return count < size / 2
-    ? `All ${size} Pod addresses of node ${node.name} are reserved, but its Pods need at most ${count}. The reservations have probably leaked. Check /var/lib/cni/networks on the node.`
+    ? `All ${size} Pod addresses of node ${node.name} are reserved, but Gatehouse found only ${pluralize(count, 'Pod')} there. If there are no others, the reservations have leaked. Check /var/lib/cni/networks on the node.`
     : ''
 }
 
