@@ -64,6 +64,13 @@ export interface MapEdge {
   readonly label: string
 }
 
+export interface ApplicationMember {
+  readonly object: LinkedObject
+  readonly state: HealthState | null
+  /** The ID of the problem that explains the state. */
+  readonly causeId: string | undefined
+}
+
 export interface ApplicationSummary {
   /** The Flux or Argo CD object, if it lists the objects that it manages. */
   readonly deployer: ObjectRef | null
@@ -72,7 +79,9 @@ export interface ApplicationSummary {
   /** When the newest workload, ReplicaSet or Helm revision was created. 0 if unknown. */
   readonly deployedAt: number
   /** The worst first. Can be fewer than `workloadCount`. */
-  readonly workloads: readonly { readonly object: LinkedObject; readonly state: HealthState | null }[]
+  readonly workloads: readonly ApplicationMember[]
+  /** Objects of any kind that have the group's unhealthy state, one for each cause. */
+  readonly unhealthy: readonly ApplicationMember[]
   readonly workloadCount: number
 }
 

@@ -10,11 +10,12 @@ import type { Application } from '#shared/kinds/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './ApplicationCards.module.css'
-import { type ApplicationCard, toCards } from './cards.ts'
+import { type ApplicationCard, isCurrentReport, toCards } from './cards.ts'
 
 interface ApplicationCardsProps extends ContextProps {
   readonly state: StreamState<ResourceMap>
-  readonly risks: Risks | null
+  /** Null if the cluster is too large to check for problems and risks here. */
+  readonly risks: StreamState<Risks> | null
   readonly canFold?: boolean
 }
 
@@ -35,7 +36,7 @@ const sourceLabels: Readonly<Record<Application['source'], string>> = {
   'Argo CD': 'Argo CD',
   'Flux HelmRelease': 'Flux',
   'Flux Kustomization': 'Flux',
-  Labels: 'Labels',
+  Labels: '',
 }
 
 /** A card for each application, which opens its tree. */
@@ -46,7 +47,9 @@ export function ApplicationCards({
   canFold,
 }: ApplicationCardsProps): ReactNode {
   const [showAll, setShowAll] = useState(false)
-  const problems = useProblems(context)?.problems ?? []
+  const report = useProblems(context)
+  const isChecked =
+    risks === null || (isCurrentReport(report) && risks.error === null && risks.value?.complete === true)
   if (error !== null)
     return <p className="hint-text">{`Could not load the applications: ${error.message}`}</p>
   if (map === null || (!map.complete && map.groups.length === 0))
@@ -61,8 +64,8 @@ export function ApplicationCards({
     )
   const cards = toCards(
     map.groups,
-    [...problems, ...(risks?.risks ?? [])],
-    map.complete && map.staleSince === null,
+    [...(report?.problems ?? []), ...(risks?.value?.risks ?? [])],
+    isChecked && map.complete && map.staleSince === null,
   )
   const troubledCount = cards.filter(({ tone }) => tone === 'bad' || tone === 'warning').length
   const limit = Math.min(maxUnfolded, Math.max(minUnfolded, troubledCount))
@@ -97,9 +100,16 @@ export function ApplicationCards({
   )
 }
 
-const Card = memo(function Card({ context, group, tone, marks }: ContextProps & ApplicationCard): ReactNode {
+const Card = memo(function Card({
+  context,
+  group,
+  tone,
+  marks,
+  reason,
+}: ContextProps & ApplicationCard): ReactNode {
   const { deployer, version = '', deployedAt = 0, workloadCount = 0 } = group.summary ?? {}
-  const source = group.application === null ? 'Namespace' : sourceLabels[group.application.source]
+  const source = group.application === null ? '' : sourceLabels[group.application.source]
+  const details = [source, version, deployedAt > 0 && 'deployed '].filter(Boolean).join(' · ')
   const counts = [...Map.groupBy(marks, mark => toneLabels[mark.tone ?? 'none'])].map(
     ([label, { length }]) => `${length} ${label}`,
   )
@@ -117,14 +127,9 @@ const Card = memo(function Card({ context, group, tone, marks }: ContextProps & 
           </span>
           <span className="visually-hidden">{toneLabels[tone ?? 'none']}</span>
         </span>
-        <span className="hint-text ellipsis">
-          {version === '' ? source : `${source} · ${version}`}
-          {deployedAt > 0 && (
-            <>
-              {' '}
-              · <TimeAgo since={deployedAt} />
-            </>
-          )}
+        <span className="hint-text break-anywhere">
+          {details}
+          {deployedAt > 0 && <TimeAgo since={deployedAt} />}
         </span>
         <span className={styles.marks} role="img" aria-label={`Workloads: ${counts.join(', ') || 'none'}`}>
           {marks.slice(0, maxMarks).map(mark => (
@@ -138,6 +143,7 @@ const Card = memo(function Card({ context, group, tone, marks }: ContextProps & 
           ))}
           {workloadCount > maxMarks && `+${workloadCount - maxMarks}`}
         </span>
+        {reason !== '' && <span className="hint-text break-anywhere">{reason}</span>}
       </AppLink>
     </li>
   )

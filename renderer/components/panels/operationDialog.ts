@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Operation, OperationType } from '#shared/ipc/index.ts'
+import type { Consequence, Operation, OperationType } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 
 /** A request to open the dialog for an operation on objects of one kind. */
@@ -9,6 +9,8 @@ export interface OperationDialogRequest {
   readonly targets: readonly ObjectRef[]
   /** The initial form values. Defaults to values derived from the first target. */
   readonly initial?: Operation
+  /** Shown in the review. */
+  readonly cautions?: readonly Consequence[]
 }
 
 /** The request for the open dialog, or null. */

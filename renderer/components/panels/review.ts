@@ -3,19 +3,24 @@ import { announce, announceError } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { findContextEntry } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import type { DraftChoices, Plan } from '#shared/ipc/index.ts'
+import type { Consequence, DraftChoices, Plan } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { openInDock } from './dock.ts'
 
+export interface ReviewedPlan extends Plan {
+  /** The notes of the fix that led to the plan. */
+  readonly cautions?: readonly Consequence[]
+}
+
 /** The plan under review. */
-export const useReviewPlan = create<Plan | null>()(() => null)
+export const useReviewPlan = create<ReviewedPlan | null>()(() => null)
 
 /** The ID of the run (a plan being applied) that the dock shows. Null selects the newest run. */
 export const useSelectedRunId = create<string | null>()(() => null)
 
 /** Opens the review dialog, where the user inspects a plan and applies it. */
-export function openReview(plan: Plan): void {
-  useReviewPlan.setState(plan, true)
+export function openReview(plan: Plan, cautions: readonly Consequence[] = []): void {
+  useReviewPlan.setState({ ...plan, cautions }, true)
 }
 
 export function closeReview(): void {

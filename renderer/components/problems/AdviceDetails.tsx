@@ -2,12 +2,15 @@ import type { ReactNode } from 'react'
 import { Chip, TimeAgo } from '#renderer/components/ui/index.ts'
 import type { Fix } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { getChangeLabel } from './advice.ts'
 import { FixButton } from './FixButton.tsx'
 import type { AdviceState } from './useAdvice.ts'
 
 interface AdviceDetailsProps {
   readonly context: ContextId
   readonly state: AdviceState
+  /** When the problem began. 0 if unknown. */
+  readonly since: number
   /** The fix whose button is already shown. */
   readonly leadingFix?: Fix | undefined
 }
@@ -16,6 +19,7 @@ interface AdviceDetailsProps {
 export function AdviceDetails({
   context,
   state: { advice, error },
+  since,
   leadingFix,
 }: AdviceDetailsProps): ReactNode {
   if (error !== null) return <p className="hint-text">{`Could not look for a fix: ${error.message}`}</p>
@@ -25,7 +29,7 @@ export function AdviceDetails({
     <div className="stack gap-1 body-text hide-empty">
       {change !== null && (
         <p>
-          <strong className="strong">Preceding change:</strong> {change.text}{' '}
+          <strong className="strong">{getChangeLabel(change.time, since)}:</strong> {change.text}{' '}
           <span className="secondary-text">
             <TimeAgo since={change.time} /> · may be unrelated
           </span>

@@ -89,7 +89,7 @@ export function CauseNotice({ context, cause, affected }: CauseNoticeProps): Rea
             <ObjectName context={context} object={cause.responsibleObject} />
           </p>
         )}
-      <AdviceDetails context={context} state={advice} />
+      <AdviceDetails context={context} state={advice} since={(problem ?? cause).since} />
     </div>
   )
 }

@@ -3,6 +3,7 @@ import { getWriteDisabledReason } from '#renderer/components/panels/writeAccess.
 import {
   announceError,
   Button,
+  Consequences,
   copyText,
   Dialog,
   ScrollRegion,
@@ -11,12 +12,13 @@ import {
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
 import type { Fix } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { getCautions } from './advice.ts'
 import { describeMissingPermission, startFix } from './fixActions.ts'
 import styles from './ProblemRow.module.css'
 
 interface FixButtonProps {
   readonly context: ContextId
-  readonly fix: Pick<Fix, 'label' | 'title' | 'action' | 'command'>
+  readonly fix: Pick<Fix, 'label' | 'title' | 'action' | 'command'> & Partial<Fix>
   readonly isPrimary?: boolean
 }
 
@@ -30,7 +32,7 @@ export function FixButton({ context, fix, isPrimary }: FixButtonProps): ReactNod
     const reason =
       getWriteDisabledReason(entry) ?? (await describeMissingPermission(context, fix.action, discovery))
     setCopyReason(reason)
-    if (reason === null) await startFix(context, fix.action)
+    if (reason === null) await startFix(context, fix.action, getCautions(fix))
   }
   return (
     <>
@@ -49,7 +51,8 @@ interface CopyDialogProps extends Pick<FixButtonProps, 'fix'> {
   readonly onClose: () => void
 }
 
-function CopyDialog({ fix: { label, title, action, command }, reason, onClose }: CopyDialogProps): ReactNode {
+function CopyDialog({ fix, reason, onClose }: CopyDialogProps): ReactNode {
+  const { label, title, action, command } = fix
   const texts = Object.entries({
     command,
     patch: action.type === 'patch' ? JSON.stringify(action.operations) : '',
@@ -60,6 +63,7 @@ function CopyDialog({ fix: { label, title, action, command }, reason, onClose }:
       <div className="stack gap-3">
         <p className="card-title break-anywhere">{title}</p>
         <p className="secondary-text">{reason}</p>
+        <Consequences consequences={getCautions(fix)} />
         {texts.map(([noun, text]) => (
           <ScrollRegion key={noun} className={styles.code} aria-label={`The ${noun}`}>
             {text}

@@ -27,7 +27,7 @@ interface ProblemRowProps extends ProblemProps {
   readonly children?: ReactNode
 }
 
-/** A current or predicted problem on one line. Expanding the row shows its evidence, causes and affected objects. */
+/** A current or predicted problem with its cause. Expanding the row shows its evidence, causes and affected objects. */
 export function ProblemRow({
   context,
   problem,
@@ -55,8 +55,10 @@ export function ProblemRow({
         <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
         <StatusIcon tone={status.tone} />
         <span className="visually-hidden">{`${status.label}: `}</span>
-        <strong className={styles.title}>{title}</strong>
-        <span className="fill ellipsis secondary-text">{preview}</span>
+        <span className={styles.summary}>
+          <strong className={styles.title}>{title}</strong>
+          <span className={styles.preview}>{preview}</span>
+        </span>
       </button>
       <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
       <span className="action-row">{actions}</span>

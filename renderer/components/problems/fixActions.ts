@@ -1,18 +1,29 @@
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import { openEditor, openReview } from '#renderer/components/panels/review.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import type { Discovery, FixAction } from '#shared/ipc/index.ts'
+import type { Consequence, Discovery, FixAction } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, parseApiVersion, textAt, toRef } from '#shared/kube/index.ts'
 
 /** Opens the review or the editor. Nothing is written until the user confirms. @throws AppError */
-export async function startFix(context: ContextId, action: FixAction): Promise<void> {
-  if (action.type === 'delete') return openOperation({ type: 'delete', context, targets: [action.ref] })
+export async function startFix(
+  context: ContextId,
+  action: FixAction,
+  cautions: readonly Consequence[],
+): Promise<void> {
+  if (action.type === 'delete')
+    return openOperation({ type: 'delete', context, targets: [action.ref], cautions })
   if (action.type === 'edit') return openEditor({ context, ref: action.ref })
   if (action.type === 'patch') {
-    const { kind, ref, operations } = action
-    return openReview(
-      await engine.call('writes.planPatch', { context, kind, ref, patch: JSON.stringify(operations) }),
-    )
+    const { kind, ref, operations, revision } = action
+    const plan =
+      revision === undefined
+        ? engine.call('writes.planPatch', { context, kind, ref, patch: JSON.stringify(operations) })
+        : engine.call('operations.plan', {
+            context,
+            targets: [ref],
+            operation: { type: 'rollBack', revision },
+          })
+    return openReview(await plan, cautions)
   }
   const text = action.manifest
   const { kind, namespace } = await identify(text)
@@ -26,7 +37,10 @@ export async function startFix(context: ContextId, action: FixAction): Promise<v
       choices: { name: 'create', ...options },
     })
   const method = { type: 'create' } as const
-  openReview(await engine.call('writes.plan', { context, text, draft: null, method, leave: [], ...options }))
+  openReview(
+    await engine.call('writes.plan', { context, text, draft: null, method, leave: [], ...options }),
+    cautions,
+  )
 }
 
 /** Names the permission that a fix needs and the user lacks. Null unless the API server denied it. */

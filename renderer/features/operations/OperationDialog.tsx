@@ -199,7 +199,7 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
           if (signal.aborted) return
           if (operationsWithoutForm.has(request.type)) onCloseRef.current()
           setIsPlanning(false)
-          openReview(result)
+          openReview(result, request.cautions)
         },
         (error: unknown) => {
           if (isCanceled(error) || signal.aborted) return

@@ -43,7 +43,7 @@ export function Health({ context, report, namespaces, forbidden, takenAt }: Heal
         {isTooLarge ? (
           <CardLink to={urlFor.map(context)}>Show the applications of this large cluster in Map</CardLink>
         ) : (
-          <ApplicationCards context={context} state={applications} risks={risks.value} canFold />
+          <ApplicationCards context={context} state={applications} risks={risks} canFold />
         )}
       </section>
     </>

@@ -1,6 +1,7 @@
 import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
 import { BreakChain } from '#renderer/components/forecast/BreakChain.tsx'
 import { AdviceDetails } from '#renderer/components/problems/AdviceDetails.tsx'
+import { chooseLeadingFix } from '#renderer/components/problems/advice.ts'
 import { FixButton } from '#renderer/components/problems/FixButton.tsx'
 import { useIsAdmissionHidden } from '#renderer/components/problems/forbiddenKinds.ts'
 import { getProblemTone } from '#renderer/components/problems/harm.ts'
@@ -51,7 +52,8 @@ export const OverviewRow = memo(function OverviewRow({
     return () => observer.disconnect()
   }, [])
   const state = useAdvice(context, problem, canAdvise && isOnScreen)
-  const { change = null, fixes: [bestFix] = [] } = state.advice ?? {}
+  const { change = null, fixes = [] } = state.advice ?? {}
+  const bestFix = chooseLeadingFix(fixes, problem.code)
   useEffect(() => {
     if (change === null) return
     onPrecedingChange(id, change)
@@ -74,7 +76,7 @@ export const OverviewRow = memo(function OverviewRow({
       actions={fix ? <FixButton context={context} fix={fix} /> : (reportButton ?? stepButton)}
       footer={
         <>
-          <AdviceDetails context={context} state={state} leadingFix={fix} />
+          <AdviceDetails context={context} state={state} since={problem.since} leadingFix={fix} />
           <p className="wrapping-row gap-3 secondary-text">
             {typeof container?.exitCode === 'number' && <span>{`Exit code ${container.exitCode}`}</span>}
             {container && <span>{pluralize(container.restartCount, 'restart')}</span>}

@@ -4,14 +4,7 @@ import { formatTimestamp, useNow } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { formatAddress } from '#renderer/routing/index.ts'
 import type { ClusterProblem, MapGroup, PrecedingChange } from '#shared/ipc/index.ts'
-import {
-  type AxisChange,
-  type AxisMark,
-  chooseSpan,
-  labelWidth,
-  positionChanges,
-  positionOf,
-} from './axis.ts'
+import { type AxisChange, type AxisMark, chooseSpan, positionChanges, positionOf } from './axis.ts'
 import styles from './TimeAxis.module.css'
 
 export interface TimeAxisProps extends ContextProps {
@@ -44,11 +37,11 @@ export function TimeAxis({ context, problems, changes, applications, takenAt }: 
   const preceding = problems.flatMap(({ id }): AxisChange[] => {
     const change = changes.get(id)
     if (change === undefined) return []
-    const { time, manager, object, text } = change
+    const { time, object, text } = change
     return [
       {
         time,
-        label: manager ? `${object.name} · ${manager}` : `${object.name} changed`,
+        label: `${object.name} changed`,
         detail: text,
         url: toUrl(id),
       },
@@ -60,34 +53,38 @@ export function TimeAxis({ context, problems, changes, applications, takenAt }: 
   })
   return (
     <section className={styles.axis} aria-label="Time axis">
-      <span className={styles.start}>{`${span.label} ${takenAt === null ? 'ago' : 'earlier'}`}</span>
+      <span className={styles.start}>Changes</span>
       <div className={styles.line}>
         {positionChanges([...preceding, ...deploys], end, span.ms).map(renderMark)}
       </div>
-      {bars.map(problem => {
-        const start = positionOf(problem.since || end, end, span.ms)
-        const changedAt = positionOf(changes.get(problem.id)?.time ?? end, end, span.ms)
-        return (
-          <div
-            key={problem.id}
-            className={styles.problem}
-            data-tone={getProblemTone(problem)}
-            title={`${problem.title}\nStart: ${problem.since ? formatTimestamp(problem.since) : 'unknown'}`}
-          >
-            <span className="ellipsis">{problem.title}</span>
-            <span className={styles.track}>
-              {timeOf(problem) === 0 && 'Start unknown\u00a0'}
+      <span>Problems</span>
+      <div>
+        {bars.map(problem => {
+          const start = positionOf(problem.since || end, end, span.ms)
+          const changedAt = positionOf(changes.get(problem.id)?.time ?? end, end, span.ms)
+          return (
+            <div
+              key={problem.id}
+              className={styles.track}
+              role="img"
+              data-tone={getProblemTone(problem)}
+              title={`${problem.title}\nStart: ${problem.since ? formatTimestamp(problem.since) : 'unknown'}`}
+            >
               <span className={styles.delay} style={{ width: percent(Math.max(0, start - changedAt)) }} />
               <span className={styles.bar} style={{ width: percent(1 - start) }} />
-            </span>
-          </div>
-        )
-      })}
+            </div>
+          )
+        })}
+      </div>
+      <p className={styles.scale}>
+        <span>{`${span.label} ${takenAt === null ? 'ago' : 'earlier'}`}</span>
+        <span>{takenAt === null ? 'now' : 'snapshot'}</span>
+      </p>
     </section>
   )
 }
 
-function renderMark({ position, change, others, labelStart }: AxisMark): ReactNode {
+function renderMark({ position, change, others, labelStart, labelWidth }: AxisMark): ReactNode {
   return (
     <span key={`${change.time} ${change.detail}`}>
       {labelStart !== null && (

@@ -5,7 +5,9 @@ const change = (time: number, label = `${time}`): AxisChange => ({ time, label, 
 
 it.each([
   [[5], '10m'],
-  [[12, 38, 50_000], '1h'],
+  [[0.4, 0.5, 1.6], '2m'],
+  [[-1], '1m'],
+  [[12, 38, 50_000], '45m'],
   [[5, 200, 300], '6h'],
   [[1e6], '30d'],
 ])('shows problems that began %j minutes ago on an axis of %s', (ages, id) => {
@@ -23,6 +25,10 @@ it('merges close changes, and drops old and repeated ones', () => {
 })
 
 it('keeps labels apart and inside the axis, even if the server clock is ahead', () => {
-  const marks = positionChanges([change(105), change(90), change(0)], 100, 100)
+  const marks = positionChanges(
+    [change(105, 'checkout deployed'), change(90, 'frontend deployed'), change(0)],
+    100,
+    100,
+  )
   expect(marks.map(({ labelStart }) => labelStart)).toEqual([0, null, 0.8])
 })

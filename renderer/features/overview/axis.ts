@@ -1,3 +1,5 @@
+import { pluralize } from '#shared/text/index.ts'
+
 export interface AxisChange {
   readonly time: number
   readonly label: string
@@ -12,25 +14,41 @@ export interface AxisMark {
   readonly others: AxisChange[]
   /** Null if the label would overlap another. */
   readonly labelStart: number | null
+  readonly labelWidth: number
+}
+
+interface Span {
+  readonly ms: number
+  readonly id: string
+  readonly label: string
 }
 
 const minuteMs = 60_000
-const longestSpan = { ms: 30 * 24 * 60 * minuteMs, id: '30d', label: '30 days' }
+const toSpan = (unit: string, minutes: number, count: number): Span => ({
+  ms: count * minutes * minuteMs,
+  id: `${count}${unit[0]}`,
+  label: pluralize(count, unit),
+})
+const longestSpan = toSpan('day', 1440, 30)
 const spans = [
-  { ms: 10 * minuteMs, id: '10m', label: '10 minutes' },
-  { ms: 60 * minuteMs, id: '1h', label: '1 hour' },
-  { ms: 6 * 60 * minuteMs, id: '6h', label: '6 hours' },
-  { ms: 24 * 60 * minuteMs, id: '24h', label: '24 hours' },
-  { ms: 7 * 24 * 60 * minuteMs, id: '7d', label: '7 days' },
+  ...[1, 2, 3, 5, 10, 15, 20, 30, 45].map(count => toSpan('minute', 1, count)),
+  ...[1, 2, 3, 4, 6, 9, 12, 18, 24].map(count => toSpan('hour', 60, count)),
+  ...[2, 3, 5, 7, 10, 14, 21].map(count => toSpan('day', 1440, count)),
 ]
-export const labelWidth = 0.2
+/** A time that is this many times older than the median would squeeze the others. */
+const outlierFactor = 5
 const markWidth = 0.04
+/** At the smallest window size. */
+const characterWidth = 0.01
+const countWidth = 0.03
+const maxLabelWidth = 0.5
 
-/** The shortest span in which at least half of the problems began, so that an old one cannot squeeze the others. */
-export function chooseSpan(starts: readonly number[], end: number): typeof longestSpan {
-  return (
-    spans.find(({ ms }) => 2 * starts.filter(time => time > end - ms).length >= starts.length) ?? longestSpan
-  )
+/** The shortest span that contains the times, except for outliers. */
+export function chooseSpan(times: readonly number[], end: number): Span {
+  const ages = times.map(time => end - time).sort((a, b) => a - b)
+  const median = ages[Math.floor((ages.length - 1) / 2)] ?? 0
+  const oldest = ages.findLast(age => age <= median * outlierFactor) ?? 0
+  return spans.find(({ ms }) => ms > oldest) ?? longestSpan
 }
 
 export function positionOf(time: number, end: number, spanMs: number): number {
@@ -48,15 +66,22 @@ export function positionChanges(
     if (change.time < end - spanMs) continue
     const position = positionOf(change.time, end, spanMs)
     const neighbor = marks.find(mark => Math.abs(mark.position - position) < markWidth)
+    const labelWidth = Math.min(maxLabelWidth, change.label.length * characterWidth + countWidth)
     const isFree = (start: number): boolean =>
       start >= 0 &&
       start + labelWidth <= 1 &&
-      marks.every(({ labelStart }) => labelStart === null || Math.abs(labelStart - start) >= labelWidth)
+      marks.every(
+        mark =>
+          mark.labelStart === null ||
+          start >= mark.labelStart + mark.labelWidth ||
+          start + labelWidth <= mark.labelStart,
+      )
     if (neighbor === undefined)
       marks.push({
         position,
         change,
         others: [],
+        labelWidth,
         labelStart: [position, position - labelWidth].find(isFree) ?? null,
       })
     else if (![neighbor.change, ...neighbor.others].some(({ detail }) => detail === change.detail))

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { OriginLocator } from '#renderer/components/forecast/BreakChain.tsx'
 import { PlanForecast } from '#renderer/components/forecast/PlanForecast.tsx'
-import { showRun } from '#renderer/components/panels/review.ts'
+import { type ReviewedPlan, showRun } from '#renderer/components/panels/review.ts'
 import { Banner, Consequences, Dialog, TextField, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
@@ -29,7 +29,7 @@ export interface ReviewOwnership {
 }
 
 export interface PlanReviewProps {
-  readonly plan: Plan
+  readonly plan: ReviewedPlan
   readonly ownership?: ReviewOwnership | undefined
   readonly onClose: () => void
   /** Called with the run ID after the plan is sent. */
@@ -112,6 +112,7 @@ export function PlanReview(props: PlanReviewProps) {
           </Banner>
         )}
         {failure && <Banner tone="bad">{failure}</Banner>}
+        <Consequences consequences={plan.cautions ?? []} />
         <ReviewContent
           {...props}
           {...{ selection, forecast, restarts }}

@@ -154,3 +154,32 @@ for (const [user, reason] of [
     await expect(fixButton(outage(page))).toBeFocused()
     expect(await readSelector()).toBe('storefrontx')
   })
+
+test('creates a missing ServiceAccount, and replaces a stuck Pod', async ({ page, open }) => {
+  const ledger = (spec: string): string => `
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: ledger, namespace: default}
+spec:
+  selector: {matchLabels: {app: ledger}}
+  template:
+    metadata: {labels: {app: ledger}}
+    spec: {serviceAccountName: ledger, containers: [{name: app, image: "ledger:1"}], ${spec}}`
+  const getPods = async (): Promise<string> =>
+    (await cluster.kubectl(['get', 'pods', '-l=app=ledger'])).stdout
+  await cluster.apply(ledger('nodeSelector: {disk: tape}'))
+  await open({ kubeconfig: cluster.userKubeconfig('admin') })
+  await openContext(page)
+  await page.getByRole('button', { name: 'Create ServiceAccount…' }).click()
+  await sendReview(page)
+  await expect.poll(getPods).toContain('Pending')
+
+  await cluster.apply(ledger(''))
+  await page.getByRole('button', { name: 'Replace Pod…' }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Review/ })
+    .click()
+  await sendReview(page)
+  await expect.poll(getPods).toContain('Running')
+})

@@ -1,10 +1,11 @@
-import { writeFile } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { openCaveats } from '../caveats.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { graphItem } from '../map.ts'
 import { openPods, runCommand, sidebar } from '../navigation.ts'
 import { applicationCard, problemRows, recordRequests, toggleRow } from '../overview.ts'
+import { sendButton } from '../review.ts'
 
 /** Waits until the workloads are loaded, because the counts grow until then. */
 async function waitForOverview(page: Page): Promise<void> {
@@ -169,4 +170,95 @@ test('an application opens as a tree, from Overview and from Map', async ({ page
   await page.getByRole('textbox', { name: 'Find application' }).fill('cart-store')
   await expect(applicationCard(page, /./)).toHaveCount(1)
   await expectAccessible(page)
+})
+
+test('shows causes in a small window, and opens each fix', async ({ page, open }) => {
+  await page.setViewportSize({ width: 1024, height: 700 })
+  const requests = recordRequests(page)
+  await open({})
+  await waitForOverview(page)
+  await expect(page.getByRole('region', { name: 'Time axis' })).toContainText(/^Changes.*Problems.*agonow$/)
+  const clipped = await problemRows(page)
+    .locator('[class*=preview]')
+    .evaluateAll(causes =>
+      causes.map(cause => cause.scrollWidth > cause.clientWidth || cause.scrollHeight > cause.clientHeight),
+    )
+  expect(new Set(clipped)).toEqual(new Set([false]))
+
+  await page.setViewportSize({ width: 1024, height: 1600 })
+  await page
+    .getByRole('button', { name: /^Roll back/ })
+    .first()
+    .click()
+  await expect(sendButton(page)).toBeVisible()
+  expect(requests('operations.plan').join()).toContain('rollBack')
+  await page.keyboard.press('Escape')
+
+  await page.getByRole('button', { name: 'Exclude its namespace…' }).first().click()
+  await expect(sendButton(page)).toBeVisible()
+  await expect(page.getByRole('dialog')).toContainText('This fix weakens protection.')
+  await page.keyboard.press('Escape')
+
+  const editor = page.getByRole('textbox', { name: 'Manifest' })
+  await problemRows(page).filter({ hasText: 'no-latest-tag' }).getByRole('button').first().click()
+  await problemRows(page)
+    .filter({ hasText: 'no-latest-tag' })
+    .getByRole('button', { name: 'Edit workload…' })
+    .click()
+  await expect(editor).toContainText('name: catalog')
+  await page.goBack()
+  await page.getByRole('button', { name: 'Create parameter…' }).first().click()
+  await expect(editor).toContainText('namespace: payments')
+})
+
+test('a support bundle shows logs, and offers a weakening fix only in the opened row', async ({
+  page,
+  open,
+}) => {
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    spec: { nodeName: 'node-a', containers: [{ name: 'app', image: 'web:1' }] },
+  }
+  const crash = {
+    name: 'app',
+    restartCount: 9,
+    state: { waiting: { reason: 'CrashLoopBackOff' } },
+    lastState: { terminated: { exitCode: 1, finishedAt: '2026-03-02T11:00:00Z' } },
+  }
+  const items = [
+    {
+      ...pod,
+      metadata: { name: 'web', namespace: 'shop', creationTimestamp: '2026-03-02T10:00:00Z' },
+      status: { phase: 'Running', containerStatuses: [crash] },
+    },
+    {
+      ...pod,
+      metadata: {
+        name: 'leftover',
+        namespace: 'shop',
+        deletionTimestamp: '2026-03-01T10:00:00Z',
+        finalizers: ['example.com/cleanup'],
+      },
+      status: { phase: 'Running' },
+    },
+  ]
+  const bundle = test.info().outputPath('bundle')
+  const pods = `${bundle}/cluster-resources/pods`
+  await mkdir(`${pods}/logs/shop/web`, { recursive: true })
+  await writeFile(`${pods}/shop.json`, JSON.stringify({ apiVersion: 'v1', kind: 'PodList', items }))
+  await writeFile(`${pods}/logs/shop/web/app.log`, 'fatal: QUEUE_URL is not set\n')
+  await open({ args: ['--snapshot', bundle] })
+  const crashRow = problemRows(page).filter({ hasText: 'crashing' })
+  await toggleRow(crashRow)
+  await expect(crashRow).toContainText('QUEUE_URL is not set')
+
+  const stuckRow = problemRows(page).filter({ hasText: 'leftover' })
+  const fix = stuckRow.getByRole('button', { name: /^Remove finalizer/ })
+  await toggleRow(stuckRow)
+  await fix.click()
+  await expect(page.getByRole('dialog')).toContainText(/weakens protection.*cleanup is skipped.*Copy patch/s)
+  await page.keyboard.press('Escape')
+  await toggleRow(stuckRow)
+  await expect(fix).toBeHidden()
 })

@@ -9,7 +9,7 @@ import {
   secretKind,
   toLinkedObject,
 } from '#main/cluster/model/index.ts'
-import type { ApplicationSummary } from '#shared/ipc/index.ts'
+import type { ApplicationMember, ApplicationSummary } from '#shared/ipc/index.ts'
 import { applicationGroupId, type HealthState, kinds } from '#shared/kinds/index.ts'
 import type { Group } from './groupNames.ts'
 import { isGitOpsObject } from './groups.ts'
@@ -46,6 +46,7 @@ export function summarizeApplication(
   groups: readonly Group[],
   diagnosis: Diagnosis,
   release: GraphResource | undefined,
+  state: HealthState | null,
 ): ApplicationSummary {
   const { graph } = diagnosis.model
   const workloads: GraphResource[] = []
@@ -65,12 +66,33 @@ export function summarizeApplication(
     version:
       deployer?.revision || findVersion(workloads) || (release ? `revision ${release.labels.version}` : ''),
     deployedAt,
+    unhealthy: state === null || state === 'healthy' ? [] : findUnhealthy(groups, diagnosis, state),
     workloadCount: workloads.length,
     workloads: workloads
-      .map(workload => ({ object: toLinkedObject(workload), state: stateOf(workload, diagnosis) }))
+      .map(workload => ({
+        object: toLinkedObject(workload),
+        state: stateOf(workload, diagnosis),
+        causeId: diagnosis.causeOf(workload)?.id,
+      }))
       .sort((a, b) => severityOf(b.state) - severityOf(a.state))
       .slice(0, maxWorkloads),
   }
+}
+
+function findUnhealthy(
+  groups: readonly Group[],
+  diagnosis: Diagnosis,
+  state: HealthState,
+): readonly ApplicationMember[] {
+  const byCause = new Map<string | undefined, ApplicationMember>()
+  for (const { members } of groups)
+    for (const resource of members.values()) {
+      const cause = diagnosis.causeOf(resource)
+      if (byCause.has(cause?.id) || worstOf(resource.health.state, cause?.state ?? null) !== state) continue
+      if (!diagnosis.isSuperseded(resource))
+        byCause.set(cause?.id, { object: toLinkedObject(resource), state, causeId: cause?.id })
+    }
+  return [...byCause.values()].slice(0, maxWorkloads)
 }
 
 function stateOf(workload: GraphResource, diagnosis: Diagnosis): HealthState | null {

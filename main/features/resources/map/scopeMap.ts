@@ -185,8 +185,9 @@ async function summarize(
   const groups: MapGroup[] = []
   for (const entry of entries) {
     if (backgroundSlicer.shouldYield()) await backgroundSlicer.pause()
-    const summary = summarizeApplication(entry.subgroups, diagnosis, releases.get(entry.group.id))
-    groups.push({ ...toMapGroup(entry, null, options, 0), summary })
+    const group = toMapGroup(entry, null, options, 0)
+    const summary = summarizeApplication(entry.subgroups, diagnosis, releases.get(group.id), group.state)
+    groups.push({ ...group, summary })
   }
   return groups
 }

@@ -16,8 +16,9 @@ export function Applications({ context, graphUrl }: ContextProps & { readonly gr
   const page = useRef<HTMLDivElement>(null)
   const state = useApplications(context, true, find.trim())
   const isSizeKnown = useProblems(context) !== null
-  const showsRisks = !useIsLargeCluster(context) && isSizeKnown
-  const risks = useVisibleStream('forecast.risks', showsRisks ? { context } : null).value
+  const isLarge = useIsLargeCluster(context)
+  const showsRisks = !isLarge && isSizeKnown
+  const risks = useVisibleStream('forecast.risks', showsRisks ? { context } : null)
   return (
     <div className="pane">
       <div className="toolbar">
@@ -36,7 +37,7 @@ export function Applications({ context, graphUrl }: ContextProps & { readonly gr
       </div>
       {state.value && <MapBanners map={state.value} error={null} />}
       <div ref={page} className="scroll-page">
-        <ApplicationCards context={context} state={state} risks={risks} />
+        <ApplicationCards context={context} state={state} risks={isLarge ? null : risks} />
       </div>
     </div>
   )
