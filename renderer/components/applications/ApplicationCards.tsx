@@ -109,7 +109,9 @@ const Card = memo(function Card({
 }: ContextProps & ApplicationCard): ReactNode {
   const { deployer, version = '', deployedAt = 0, workloadCount = 0 } = group.summary ?? {}
   const source = group.application === null ? '' : sourceLabels[group.application.source]
-  const details = [source, version, deployedAt > 0 && 'deployed '].filter(Boolean).join(' · ')
+  const details = [source, version, deployedAt > 0 && (source ? ' ' : 'deployed ')]
+    .filter(Boolean)
+    .join(' · ')
   const counts = [...Map.groupBy(marks, mark => toneLabels[mark.tone ?? 'none'])].map(
     ([label, { length }]) => `${length} ${label}`,
   )

@@ -164,17 +164,21 @@ spec:
   selector: {matchLabels: {app: ledger}}
   template:
     metadata: {labels: {app: ledger}}
-    spec: {serviceAccountName: ledger, containers: [{name: app, image: "ledger:1"}], ${spec}}`
+    spec: {containers: [{name: app, image: "ledger:1"}], ${spec}}`
   const getPods = async (): Promise<string> =>
     (await cluster.kubectl(['get', 'pods', '-l=app=ledger'])).stdout
+  await cluster.apply(ledger('serviceAccountName: mailer').replaceAll('ledger', 'mailer'))
   await cluster.apply(ledger('nodeSelector: {disk: tape}'))
+  await expect.poll(getPods).toContain('Pending')
+  await cluster.apply(ledger(''))
   await open({ kubeconfig: cluster.userKubeconfig('admin') })
   await openContext(page)
   await page.getByRole('button', { name: 'Create ServiceAccount…' }).click()
   await sendReview(page)
-  await expect.poll(getPods).toContain('Pending')
+  await expect
+    .poll(async () => (await cluster.kubectl(['get', 'serviceaccounts'])).stdout)
+    .toContain('mailer')
 
-  await cluster.apply(ledger(''))
   await page.getByRole('button', { name: 'Replace Pod…' }).click()
   await page
     .getByRole('dialog')

@@ -194,6 +194,7 @@ test('shows causes in a small window, and opens each fix', async ({ page, open }
   expect(requests('operations.plan').join()).toContain('rollBack')
   await page.keyboard.press('Escape')
 
+  await toggleRow(problemRows(page).first())
   await page.getByRole('button', { name: 'Exclude its namespace…' }).first().click()
   await expect(sendButton(page)).toBeVisible()
   await expect(page.getByRole('dialog')).toContainText('This fix weakens protection.')
