@@ -157,6 +157,10 @@ it.each([
     'the selector of a Service whose workload is gone',
     [...workload([{}]), service({ selector: { app: 'billing' } }, 'billing')],
   ],
+  [
+    'a selector without its role',
+    [...workload([{}]), service({ selector: { app: 'web', role: 'primary' } })],
+  ],
   ['a name that differs by a number', workload([{ envFrom: [{ configMapRef: { name: 'settings2' } }] }])],
   ['a rollback of a rollout that worked for days', workload([{}, { image: 'web:2' }], exited('Error'), 5000)],
   [
@@ -177,7 +181,7 @@ it('names the mismatched label, and puts both sides in the chain', async () => {
 })
 
 it('names the preceding change and the differences, but no literal credential', async () => {
-  const env = (value: string) => [{ name: 'DB_PASSWORD', value }]
+  const env = (value: string) => [{ name: 'MYSQL_PWD', value }]
   const { problem, stdout } = await advise(
     workload([{ env: env('hunter1') }, { env: env('hunter2'), image: 'web:2' }], exited('Error')),
   )
@@ -207,4 +211,56 @@ it.each([
     { deletionTimestamp: ago(minutes), finalizers: [finalizer] },
   )
   expect((await advise([stuck])).writes).toMatchObject(expected)
+})
+
+it('puts a rollback that restores a privilege after the repair', async () => {
+  const { writes } = await advise(
+    workload([{ securityContext: { privileged: true } }, limit], exited('OOMKilled')),
+  )
+  expect(writes).toMatchObject([
+    { title: expect.stringMatching(/^Raise/), weakens: false },
+    { weakens: true },
+  ])
+})
+
+it('keeps the log lines of a termination message out of the output', async () => {
+  const failure = { ...exited('Error'), lastState: { terminated: { exitCode: 1, message: 'last log line' } } }
+  const { problem, stdout } = await advise(
+    workload([{ terminationMessagePolicy: 'FallbackToLogsOnError' }], failure),
+  )
+  expect(problem.code).toBe('crash')
+  expect(stdout).not.toContain('last log line')
+})
+
+it.each([
+  [
+    'dial tcp 10.0.0.1:8081: connect: connection refused',
+    [{ title: expect.stringContaining('readiness probe') }],
+  ],
+  ['HTTP probe failed with statuscode: 503', []],
+])('changes only the port of a probe that is refused: %s', async (error, expected) => {
+  const probe = { httpGet: { port: 8081 } }
+  const event = object('v1', 'Event', 'shop/probe', {
+    ...{
+      type: 'Warning',
+      reason: 'Unhealthy',
+      message: `Readiness probe failed: ${error}`,
+      lastTimestamp: ago(1),
+    },
+    involvedObject: { apiVersion: 'v1', kind: 'Pod', namespace: 'shop', name: 'web-a' },
+  })
+  const { writes, stdout } = await advise([
+    ...workload([{ readinessProbe: probe, livenessProbe: probe }], {}),
+    event,
+  ])
+  expect(writes).toMatchObject(expected)
+  expect(stdout).not.toContain('livenessProbe')
+})
+
+it('waits for a container that its startup probe still allows to start', async () => {
+  const startupProbe = { tcpSocket: { port: 8080 }, failureThreshold: 60 }
+  const { problem } = await advise(
+    workload([{ startupProbe }], { state: { running: { startedAt: ago(3) } } }),
+  )
+  expect(problem).toBeUndefined()
 })

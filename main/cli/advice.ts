@@ -9,16 +9,20 @@ import type { OpenedSource } from './session.ts'
 
 /** Each fix takes a forecast. */
 const maxAdvisedProblems = 50
-const concurrency = 8
-const credentialPattern = /passw|secret|token|api[-_]?key|access[-_]?key|credential|:\/\/[^/@"]+:[^/@"]+@/i
+const concurrency = 4
+/** No further problem is started after this time. */
+const timeLimitMs = 30_000
+const credentialPattern = /pass|pwd|secret|token|key|cred|auth|private|dsn|salt|:\/\/[^/@"]+:[^/@"]+@/i
 
-/** Leaves out the problems past the limit, and those whose objects could not be read. */
+/** Leaves out the problems past the limits, and those whose objects could not be read. */
 export async function readAdvice(
   { engine, entry, signal }: OpenedSource,
   problems: readonly ClusterProblem[],
 ): Promise<ReadonlyMap<ClusterProblem, Advice>> {
   const results = new Map<ClusterProblem, Advice>()
+  const deadline = performance.now() + timeLimitMs
   await mapConcurrent(problems.slice(0, maxAdvisedProblems), concurrency, async problem => {
+    if (performance.now() > deadline) return
     try {
       results.set(problem, await engine.handlers['fixes.advise']({ context: entry.id, problem }, signal))
     } catch (error) {
@@ -65,8 +69,8 @@ function fixToJson(
 function mayContainCredentials(operations: readonly FixOperation[]): boolean {
   const text = JSON.stringify(operations.map(({ path, value }) => [path, value]))
   return (
-    /["/](value|args|command)["/]/.test(text) &&
-    credentialPattern.test(text.replace(/secret(KeyRef|Ref|Name)/g, ''))
+    /["/](value|args|command|annotations)["/]/.test(text) &&
+    credentialPattern.test(text.replace(/secret(Ref|Name)|\w+KeyRef|["/](key|secret)["/]|topologyKey/g, ''))
   )
 }
 

@@ -15,6 +15,8 @@ it.each([
   ['data-1', ['data-2']],
   ['data-11', ['data-1']],
   ['postgres-ro', ['postgres-rw']],
+  ['tenanta-db', ['tenantb-db']],
+  ['db-1-12', ['db-11-2']],
   ['cart', ['card']],
   ['config-us-east', ['config-us-west']],
   ['setting', ['settings', 'settting']],

@@ -26,7 +26,7 @@ export function findIntendedName(input: string, names: Iterable<string>): string
 }
 
 function isMisspelling(input: string, name: string): boolean {
-  const digitsOf = (text: string): string => text.replace(/\D/g, '')
+  const digitsOf = (text: string): string => text.match(/\d+/g)?.join() ?? ''
   const wordsOf = (text: string): readonly string[] => text.toLowerCase().split(/[-_./]+/)
   const squeeze = (text: string): string =>
     wordsOf(text)
@@ -41,6 +41,8 @@ function isMisspelling(input: string, name: string): boolean {
   )
   if (typed.length !== intended.length || pair === undefined || otherPair !== undefined) return false
   const { word, other } = pair
+  // A last letter can number things too, as in `tenanta` and `tenantb`.
+  if (word.slice(0, -1) === other.slice(0, -1)) return false
   const distance = editDistance(word, other)
   const isSwap = distance === 2 && [...word].sort().join() === [...other].sort().join()
   const length = Math.max(word.length, other.length)

@@ -30,6 +30,8 @@ export interface ContainerFault {
   readonly restartCount: number
   /** 0 unless the container is running. */
   readonly startedAt: number
+  /** How long its probes allow it to take to start. */
+  readonly startupMs: number
   readonly exit: ContainerExit | null
   readonly memoryLimit: string
   readonly probes: readonly Probe[]
@@ -98,13 +100,22 @@ function readExit(status: unknown): ContainerExit | null {
 function createFault(type: ContainerFault['type'], status: unknown, spec: unknown): ContainerFault {
   const waiting = at(status, 'state', 'waiting')
   const source = waiting && at(waiting, 'reason') !== 'CrashLoopBackOff' ? waiting : terminationOf(status)
+  // With this policy, the kubelet copies the last log lines into the message. Logs stay out of reports.
+  const mayQuoteLogs =
+    source !== waiting &&
+    type !== 'cannotStart' &&
+    at(spec, 'terminationMessagePolicy') === 'FallbackToLogsOnError'
   return {
     type,
     name: textAt(status, 'name'),
     image: truncate(textAt(spec, 'image') || textAt(status, 'image'), 300),
-    message: truncate(textAt(source, 'message').trim(), 1000),
+    message: mayQuoteLogs ? '' : truncate(textAt(source, 'message').trim(), 1000),
     restartCount: numberAt(status, 'restartCount') ?? 0,
     startedAt: timeAt(status, 'state', 'running', 'startedAt'),
+    startupMs: Math.max(
+      at(status, 'started') === true ? 0 : (readProbe(spec, 'Startup')[0]?.minFailureMs ?? 0),
+      1000 * (numberAt(spec, 'readinessProbe', 'initialDelaySeconds') ?? 0),
+    ),
     exit: readExit(status),
     memoryLimit: textAt(spec, 'resources', 'limits', 'memory'),
     probes: (['Liveness', 'Startup', 'Readiness'] as const).flatMap(probeType => readProbe(spec, probeType)),

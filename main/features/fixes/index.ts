@@ -1,9 +1,11 @@
 /** Proposes fixes for a problem from the objects in its chain, and checks each one with the forecast. */
 
+import { type ApiClient, Semaphore } from '#main/cluster/api/index.ts'
 import { checkFix, type FixForecast, type ForecastDependencies } from '#main/cluster/forecast/index.ts'
 import { readModel } from '#main/cluster/model/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type { CommandTarget } from '#shared/commands/index.ts'
-import type { Fix, ForecastStatus, HandlersOf } from '#shared/ipc/index.ts'
+import type { Advice, AdviceSubject, Fix, ForecastStatus, HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { formatFixCommand, toAction } from './actions.ts'
 import { examineProblem } from './rules/examine.ts'
@@ -22,31 +24,46 @@ const effectNotes = {
 } as const
 const inputVerdict: Verdict = { outcome: 'unknown', note: 'The result depends on the values that you enter.' }
 
+/** For each context. A problem takes a forecast for each of its fixes. */
+const maxConcurrentProblems = 4
+
 export function createFixHandlers(deps: FixDependencies): HandlersOf<'fixes'> {
+  const limits = new WeakMap<ApiClient, Semaphore>()
   return {
     'fixes.advise': async ({ context, problem }, signal) => {
       const api = deps.contexts.get(context)
-      const now = deps.getSnapshotTime(context) ?? deps.clock.now()
-      const { value } = await readModel({ ...deps, api, signal }, model =>
-        examineProblem(model, problem, now),
+      const release = await getOrCreate(limits, api, () => new Semaphore(maxConcurrentProblems)).acquire(
+        signal,
       )
-      const { proposals, ...evidence } = value
-      const check = async (proposal: Proposal): Promise<readonly Fix[]> => {
-        const { label, title, change, weakens = false } = proposal
-        const action = toAction(api, proposal)
-        if (action === null) return []
-        const verdict = proposal.needsInput
-          ? inputVerdict
-          : judge(proposal, await checkFix(deps, { context, problem, change }, signal))
-        if (verdict === null) return []
-        const command = formatFixCommand(action, deps.getCommandTarget(context))
-        return [{ label, title, action, command, weakens, ...verdict }]
-      }
-      // Forecasts that run at the same time share their watches.
-      const fixes = (await Promise.all(proposals.map(check))).flat()
-      return { ...evidence, fixes: fixes.toSorted((a, b) => rankOf(a) - rankOf(b)) }
+      return advise(deps, api, problem, signal).finally(release)
     },
   }
+}
+
+async function advise(
+  deps: FixDependencies,
+  api: ApiClient,
+  problem: AdviceSubject,
+  signal: AbortSignal,
+): Promise<Advice> {
+  const { context } = api
+  const now = deps.getSnapshotTime(context) ?? deps.clock.now()
+  const { value } = await readModel({ ...deps, api, signal }, model => examineProblem(model, problem, now))
+  const { proposals, ...evidence } = value
+  const check = async (proposal: Proposal): Promise<readonly Fix[]> => {
+    const { label, title, change, weakens = false } = proposal
+    const action = toAction(api, proposal)
+    if (action === null) return []
+    const verdict = proposal.needsInput
+      ? inputVerdict
+      : judge(proposal, await checkFix(deps, { context, problem, change }, signal))
+    if (verdict === null) return []
+    const command = formatFixCommand(action, deps.getCommandTarget(context))
+    return [{ label, title, action, command, weakens, ...verdict }]
+  }
+  // Forecasts that run at the same time share their watches.
+  const fixes = (await Promise.all(proposals.map(check))).flat()
+  return { ...evidence, fixes: fixes.toSorted((a, b) => rankOf(a) - rankOf(b)) }
 }
 
 /** Returns null for a fix that must not be offered. */

@@ -5,13 +5,14 @@ import {
   type ClusterModel,
   type GraphResource,
   internKind,
+  nodeKind,
   nodeNameOf,
   podKind,
   toLinkedObject,
 } from '#main/cluster/model/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { type LinkedObject, podSpecOf } from '#shared/kinds/index.ts'
-import { at, itemsOf, type KubeObject, listAt, stringMapAt, textAt } from '#shared/kube/index.ts'
+import { at, type KubeObject, listAt, stringMapAt, textAt } from '#shared/kube/index.ts'
 import { matchesNodeAffinity, tolerates, toleratesNode } from '#shared/scheduling/index.ts'
 import { findIntendedName } from '#shared/text/index.ts'
 import { idOfObject, toLink } from './causes.ts'
@@ -128,7 +129,7 @@ function findClosedNodes(model: ClusterModel, workload: GraphResource): readonly
   const neighbors = [...model.graph.select(workload.namespace, [])].filter(({ kind }) => kind === podKind)
   const hosts = new Set(neighbors.map(nodeNameOf))
   const isCordoned = (node: KubeObject): boolean => at(node, 'spec', 'unschedulable') === true
-  const all = itemsOf(model.sources.readKind('', 'Node'))
+  const all = model.list(nodeKind, '').resources.flatMap(({ excerpt }) => excerpt ?? [])
   const related = all.filter(
     node =>
       hosts.has(node.metadata.name) || listAt(node, 'spec', 'taints').some(taint => tolerates(pod, taint)),

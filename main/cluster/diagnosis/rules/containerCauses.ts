@@ -14,6 +14,8 @@ interface Subject {
 /** How long a Pod can take to become ready before that is reported. */
 export const readyGraceMs = 2 * minuteMs
 export const startGraceMs = 5 * minuteMs
+/** Probes can allow a longer start, up to the default progress deadline of a Deployment. */
+const maxStartupMs = 10 * minuteMs
 const maxBackOffMs = 5 * minuteMs
 /** The kubelet resets its back-off after a container has run this long. */
 const stableRunMs = 10 * minuteMs
@@ -176,6 +178,9 @@ function explainNotReady(subject: Subject, context: RuleContext): Explanation | 
   const warnings = listWarnings(subject, context, 'Unhealthy')
   const warning = warnings.find(({ message }) => !message.includes('Liveness probe')) ?? warnings[0]
   const probes = fault.probes.filter(({ type }) => type !== 'Liveness').map(({ type }) => type.toLowerCase())
+  const isStarting =
+    fault.restartCount === 0 && context.now - fault.startedAt < Math.min(fault.startupMs, maxStartupMs)
+  if (isStarting) return null
   const result = createExplanation('probe', workload, {
     title: `${labelOf(subject)} is not ready`,
     detail:

@@ -1,6 +1,7 @@
 /** Finds CronJobs that no longer create Jobs. Source: kubernetes, pkg/controller/cronjob. */
 
 import { type GraphResource, toLinkedObject } from '#main/cluster/model/index.ts'
+import { isRoutineWrite, readWrites } from '#shared/changes/index.ts'
 import { listAt, textAt, timeAt } from '#shared/kube/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import { createExplanation, type Explanation, minuteMs, type RuleContext } from './causes.ts'
@@ -56,9 +57,20 @@ export function explainStoppedCronJob(cronJob: GraphResource, context: RuleConte
     const detail = `Job ${activeName} is still running, and concurrencyPolicy is Forbid.`
     return (
       (job && explain(job)) ??
-      createExplanation('status', cronJob, { title, detail, since, state: 'progressing' })
+      createExplanation('status', cronJob, {
+        title: `CronJob ${name} is skipping runs`,
+        detail,
+        since,
+        state: 'progressing',
+      })
     )
   }
   const detail = `No Job has been scheduled since ${new Date(since).toISOString().slice(0, 10)}, although the schedule is ${schedule}.`
-  return overdueMs < dayMs ? null : createExplanation('status', cronJob, { title, detail, since })
+  if (overdueMs < dayMs) return null
+  // A CronJob that was resumed or given another schedule may not have been due since.
+  const object = model.readObject(cronJob)
+  const editedAt = object ? (readWrites(object).findLast(write => !isRoutineWrite(write))?.time ?? 0) : now
+  return now - editedAt < maxIntervalMs(schedule) + hourMs
+    ? null
+    : createExplanation('status', cronJob, { title, detail, since })
 }

@@ -1,6 +1,6 @@
 /** Many DaemonSets match no node on purpose, so one is reported only if its last rollout lost them all. */
 
-import type { GraphResource } from '#main/cluster/model/index.ts'
+import { type GraphResource, nodeKind } from '#main/cluster/model/index.ts'
 import { readRevisions, readWrites } from '#shared/changes/index.ts'
 import { itemsOf, type KubeObject } from '#shared/kube/index.ts'
 import { matchesNodeAffinity, toleratesNode } from '#shared/scheduling/index.ts'
@@ -30,7 +30,7 @@ export function explainIdleDaemonSet(
   const revisions = readRevisions(object, read('ControllerRevision'))
   const recent = revisions.filter(({ at }) => now - at < recentMs)
   if (recent.length === 0) return null
-  const nodes = itemsOf(model.sources.readKind('', 'Node'))
+  const nodes = model.list(nodeKind, '').resources.flatMap(({ excerpt }) => excerpt ?? [])
   const index = revisions.findIndex(({ template }) =>
     nodes.some(node => matchesNodeAffinity(template, node) && toleratesNode(template, node)),
   )

@@ -31,6 +31,8 @@ interface LabelMatch {
 /** These labels tell applications apart, unlike `version` or `tier`. */
 const namePattern = /^(app|name|k8s-app|app\.kubernetes\.io\/name)=/
 const partPattern = /^((app\.kubernetes\.io\/)?(component|instance)|role)=/
+/** These single out some Pods of a workload, such as the primary of a database. */
+const memberPattern = /^[^=]*(role|leader|master|primary|active|pod-name|pod-index|hash)/i
 const ownerKinds = [...longRunningWorkloads.map(internKind), podKind]
 
 export function findNearMiss(model: ClusterModel, service: GraphResource): NearMiss | null {
@@ -57,7 +59,14 @@ export function findNearMiss(model: ClusterModel, service: GraphResource): NearM
     all.every(other => other === workload || labels.some(([key, value]) => other.podLabels?.[key] !== value))
   const ownKeys = workload.selector.split(',').map(item => item.split('=')[0])
   const ownPairs = Object.entries(workload.podLabels ?? {}).filter(([key]) => ownKeys.includes(key))
-  const selector = [pairs, [...pairs, ...ownPairs]].find(isExclusive)
+  const pods = [...model.graph.select(service.namespace, [])].filter(
+    item => model.graph.rootOf(item) === workload,
+  )
+  const isNarrowing = ({ wanted: label, actual, result }: LabelMatch): boolean =>
+    result === 'different' &&
+    (memberPattern.test(label) ||
+      (actual === null && pods.some(pod => Object.hasOwn(pod.podLabels ?? {}, label.split('=')[0] ?? ''))))
+  const selector = matches.some(isNarrowing) ? undefined : [pairs, [...pairs, ...ownPairs]].find(isExclusive)
   const differences = mismatches.map(({ wanted: label, actual }) =>
     actual ? `${actual.join('=')} instead of ${label}` : `no label ${label}`,
   )

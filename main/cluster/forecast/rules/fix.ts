@@ -4,7 +4,8 @@ import { idOfObject, toLink } from '#main/cluster/diagnosis/index.ts'
 import { isUnhealthy } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { AdviceSubject, Break } from '#shared/ipc/index.ts'
-import type { Cause } from '#shared/kinds/index.ts'
+import { type Cause, referencesOf } from '#shared/kinds/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { findUnsatisfiableBudgets, pdbKind } from './budgets.ts'
 import { Capacity } from './capacity.ts'
@@ -37,7 +38,9 @@ export function* forecastFix(
   change: ObjectChange,
   problem: AdviceSubject,
 ): Steps<WithGaps<FixForecast>> {
-  const skipsSecrets = problem.responsibleObject.kind !== 'Secret'
+  const skipsSecrets =
+    problem.responsibleObject.kind !== 'Secret' &&
+    listSecretKeys(change.after).every(key => listSecretKeys(change.before).includes(key))
   const settlement = yield* settleChanges({ ...input, skipsSecrets }, [change])
   const forecast = yield* compareSettlement(settlement)
   const before = yield* findFaults(settlement.before, problem)
@@ -108,4 +111,12 @@ function countServingPods(cluster: ClusterSide, id: string): number {
   const resource = cluster.model.graph.get(id)
   const workload = resource && isControllerKind(resource.kind) ? readWorkload(cluster, id) : undefined
   return workload?.pods.filter(isServingPod).length ?? 0
+}
+
+function listSecretKeys(object: KubeObject | null): readonly string[] {
+  return (object === null ? [] : referencesOf(object))
+    .filter(({ kind }) => kind.kind === 'Secret')
+    .flatMap(({ name, keys = [], subPathKeys = [] }) =>
+      [...keys, ...subPathKeys].map(key => `${name}/${key}`),
+    )
 }

@@ -91,6 +91,8 @@ function proposeQuota({ problem, workloads }: FixContext, quota: KubeObject): re
   return [
     {
       label: 'Raise quota',
+      // A limit of zero is a ban.
+      weakens: raised.some(([name]) => quantityToNumber(String(hard[name])) === 0),
       title: `Raise ${labelOf(quota)} to ${raised.map(pair => pair.join('=')).join(', ')}`,
       change: toUpdate(quota, withValue(quota, ['spec', 'hard'], { ...hard, ...Object.fromEntries(raised) })),
     },

@@ -8,13 +8,13 @@ import { findIntendedName } from '#shared/text/index.ts'
 import { type FixContext, labelOf, listContainers, mapMappings, type Proposal, toUpdate } from './proposal.ts'
 
 const listeningCaveat = 'A container can listen on other ports than it declares.'
-const probeFields = ['livenessProbe', 'readinessProbe', 'startupProbe']
+/** The kubelet's event. Any other failure shows that something does listen on the port. */
+const refusedProbePattern = /(Liveness|Readiness|Startup) probe failed: .*connection refused/
 
 export function proposePortFixes(context: FixContext): readonly Proposal[] {
   const { problem, responsible, workloads } = context
   if (responsible === undefined) return []
-  if (problem.code === 'probe')
-    return workloads.flatMap(workload => proposeProbePort(workload, problem.container?.name))
+  if (problem.code === 'probe') return workloads.flatMap(workload => proposeProbePort(workload, problem))
   if (problem.code === 'targetPort') return proposeTargetPorts(context, responsible)
   return ['servicePort', 'webhook', 'conversion', 'apiService'].includes(problem.code)
     ? proposeServicePort(context, responsible)
@@ -103,17 +103,17 @@ function proposeServicePort({ model }: FixContext, referrer: KubeObject): readon
   ]
 }
 
-function proposeProbePort(workload: KubeObject, name: string | undefined): readonly Proposal[] {
+function proposeProbePort(workload: KubeObject, problem: FixContext['problem']): readonly Proposal[] {
+  const name = problem.container?.name
+  const probe = refusedProbePattern.exec(problem.detail)?.[1]?.toLowerCase()
   const container = listContainers(workload).find(item => at(item, 'name') === name)
   const [port, otherPort] = listAt(container, 'ports').map(item => at(item, 'containerPort'))
-  if (port === undefined || otherPort !== undefined) return []
+  if (probe === undefined || port === undefined || otherPort !== undefined) return []
   const declared: readonly unknown[] = podPorts(podSpecOf(workload)).flatMap(item => [item.name, item.number])
-  const handlers = probeFields.flatMap(probe =>
-    ['httpGet', 'tcpSocket', 'grpc'].map(type => at(container, probe, type)),
-  )
+  const handlers = ['httpGet', 'tcpSocket', 'grpc'].map(type => at(container, `${probe}Probe`, type))
   const after = mapMappings(workload, mapping =>
     handlers.includes(mapping) && !declared.includes(mapping.port) ? { ...mapping, port } : mapping,
   )
-  const title = `Probe port ${port} of container ${name} in ${labelOf(workload)}`
+  const title = `Use port ${port} for the ${probe} probe of container ${name} in ${labelOf(workload)}`
   return [{ label: 'Fix probe port', title, change: toUpdate(workload, after), caveat: listeningCaveat }]
 }

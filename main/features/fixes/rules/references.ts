@@ -37,6 +37,8 @@ const nameFields: Readonly<Record<string, RegExp>> = {
   IngressClass: /^spec\.ingressClassName$/,
   Gateway: /^parentRefs\.name$/,
 }
+/** These give access to data, so it matters who else uses them. */
+const privateKinds = ['PersistentVolumeClaim', 'Secret', 'ServiceAccount']
 const anyKindField = /^(paramRef|scaleTargetRef|sourceRef|issuerRef)\.name$/
 
 export function proposeReferenceFixes(context: FixContext): readonly Proposal[] {
@@ -67,15 +69,20 @@ function proposeNames(
   if (names.includes(link.name)) return []
   const name = findIntendedName(link.name, names)
   if (name === null) return names.length === 0 ? proposeNamespaces(model, link, referrers) : []
+  const users = privateKinds.includes(link.kind.kind)
+    ? model.findReferrers(linkByName(model, link.kind, link.namespace, name), podKind).resources
+    : []
+  const ownerIds = users.map(pod => model.rootOf(pod).uid)
+  const isForeign = ({ metadata: { uid = '' } }: KubeObject): boolean =>
+    users.length > 0 && !ownerIds.includes(uid)
   // Two workloads must not write to one volume because their claims have similar names.
-  const users =
-    link.kind === pvcKind
-      ? model.findReferrers(linkByName(model, link.kind, link.namespace, name), podKind).resources
-      : []
   return referrers
-    .filter(object => users.every(pod => model.rootOf(pod).uid === object.metadata.uid))
+    .filter(object => link.kind !== pvcKind || !isForeign(object))
     .map(object => ({
       label: 'Fix name',
+      ...(isForeign(object) && {
+        caveat: `Other workloads use ${name}. Check that it is meant to be shared.`,
+      }),
       title: `Use ${link.kind.kind} ${name} instead of ${link.name} in ${labelOf(object)}`,
       change: toUpdate(
         object,

@@ -37,6 +37,8 @@ export interface Regression {
 }
 
 const restartPath = ['metadata', 'annotations', 'kubectl.kubernetes.io/restartedAt']
+const securityFieldPattern =
+  /\b(securityContext|host(Network|PID|IPC|Path|Users)|automountServiceAccountToken)\b/
 const maxDelayMs = 3_600_000
 const clockSkewMs = 5000
 const maxListedChanges = 5
@@ -164,6 +166,8 @@ export function proposeRollback(
       title: `Roll back ${labelOf(workload)} to revision ${revision}`,
       change: toUpdate(workload, after),
       revision,
+      // If admission rejects the new settings, the old ones were the stricter.
+      weakens: !['podSecurity', 'policy'].includes(problem.code) && changes.some(changesSecurity),
       isGuess: !isSuspect || !(mayHelp || namesCause(changes, problem.responsibleObject.name)),
     },
   ]
@@ -173,4 +177,10 @@ function namesCause(changes: readonly Change[], name: string): boolean {
   return changes.some(
     change => 'after' in change && JSON.stringify(change.after).includes(JSON.stringify(name)),
   )
+}
+
+/** Undoing such a change can give the Pods back a privilege. */
+function changesSecurity(change: Change): boolean {
+  const restored = 'before' in change ? JSON.stringify(change.before) : ''
+  return securityFieldPattern.test(formatPath(change.path)) || /"(hostPath"|privileged":true)/.test(restored)
 }

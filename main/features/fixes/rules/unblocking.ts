@@ -63,7 +63,12 @@ function proposeBudget(pdb: KubeObject): readonly Proposal[] {
   const change = toUpdate(pdb, { ...pdb, spec: { ...spec, maxUnavailable: 1 } })
   return [
     proposeEdit(pdb, 'Edit', `Edit ${labelOf(pdb)}`),
-    { label: 'Allow one eviction', title: `Set ${labelOf(pdb)} to maxUnavailable 1`, change, weakens: true },
+    {
+      label: 'Allow evictions',
+      title: `Replace the limit of ${labelOf(pdb)} with maxUnavailable 1`,
+      change,
+      weakens: true,
+    },
   ]
 }
 

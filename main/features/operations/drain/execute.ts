@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events'
+import { Semaphore } from '#main/cluster/api/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Executor, RunHandle } from '#main/features/writes/types.ts'
 import { nodeOf } from '#shared/apiserver/eviction/filters.ts'
@@ -11,7 +12,6 @@ import { isCordoned } from '../nodes.ts'
 import { type OperationContext, operationError, readTarget, type Target } from '../targets.ts'
 import { PdbGuard } from './pdbGuard.ts'
 import { PodTracker } from './podTracker.ts'
-import { Semaphore } from './semaphore.ts'
 
 interface DrainPlan {
   readonly nodes: readonly Target[]

@@ -1,9 +1,9 @@
+import { Semaphore } from '#main/cluster/api/index.ts'
 import { type EvictionVerdict, evaluateEviction, type PdbState } from '#shared/apiserver/eviction/pdb.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { OperationContext, Target } from '../targets.ts'
 import { loadPdbs } from './loadPdbs.ts'
-import { Semaphore } from './semaphore.ts'
 
 /** How long PDBs are cached. An eviction invalidates the cache earlier. */
 const cacheTtlMs = 500

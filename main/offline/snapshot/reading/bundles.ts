@@ -36,18 +36,18 @@ export class Bundles {
     return file
   }
 
-  addFailure(type: KnownKind, path: string): void {
+  /** @param type null for custom resources, whose failure is recorded on their CRDs */
+  addFailure(type: KnownKind | null, path: string): void {
     const name = toPosixPath(path).split('/').slice(-2).join('/')
-    this.failedLists[keyOf(type)] = toError(
-      `The bundle's collector could not list all ${type.resource}. See ${name}.`,
+    this.failedLists[type ? keyOf(type) : 'apiextensions.k8s.io/customresourcedefinitions'] = toError(
+      `The bundle's collector could not list all ${type?.resource ?? 'custom resources'}. See ${name}.`,
     )
   }
 
   /** Sonobuoy records its label selector and its failed queries in files of its own. */
   addSettings(value: Fields, path: string): void {
     if (textAt(value, 'Filters', 'LabelSelector') !== '') this.#selection ??= selectionMessage
-    const type = value.error ? this.#kinds.findByName(stringOf(value.queryobj)) : null
-    if (type !== null) this.addFailure(type, path)
+    if (value.error && value.queryobj) this.addFailure(this.#kinds.findByName(stringOf(value.queryobj)), path)
   }
 
   /** Whether a file is part of a bundle, and need not contain objects. A failed list leaves an empty file. */

@@ -40,7 +40,8 @@ function findKind(name: string, kinds: BuiltInKinds): KnownKind | null {
 /** Source: replicatedhq/troubleshoot, pkg/collect/cluster_resources.go. */
 function parseTroubleshoot(path: string, kinds: BuiltInKinds): LayoutFile | null {
   const layout = 'troubleshoot'
-  if (path.includes('/cluster-resources/custom-resources/')) return { layout, root: null, type: null }
+  if (path.includes('/cluster-resources/custom-resources/'))
+    return { layout, root: null, type: null, isErrorReport: path.endsWith('/custom-resources-errors.json') }
   const [, root, name = '', suffix] =
     /^(.*\/)cluster-resources\/([\w-]+?)(-errors|\/[^/]+)?\.json$/.exec(path) ?? []
   const type = findKind(name, kinds)

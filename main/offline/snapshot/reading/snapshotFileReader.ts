@@ -119,7 +119,7 @@ export class SnapshotFileReader {
   async #readPlainFile(peeked: PeekResult, file: InputFile): Promise<void> {
     const { bundles } = this.#options.collector
     const layout = bundles.addFile(file.name)
-    if (!layout?.isErrorReport || layout.type === null) return this.#readText(peeked, file, layout)
+    if (!layout?.isErrorReport) return this.#readText(peeked, file, layout)
     await peeked.bytes.return(undefined)
     const hasErrors = !/^(?:null|\[\s*\]|\{\s*\})?$/.test(peeked.head.toString().trim())
     if (hasErrors) bundles.addFailure(layout.type, file.label)
