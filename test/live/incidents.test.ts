@@ -132,7 +132,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     await kubectl('delete ns retired --wait=false')
     await expectProblem(/^Namespace \/retired/, {
       title: 'ConfigMap deletions are blocked in retired',
-      chain: objectsNamed('retired-operator', 'operator'),
+      chain: objectsNamed('retired-operator', 'operator', 'retired'),
       evidence: expect.arrayContaining([
         expect.objectContaining({ text: expect.stringContaining('Failed to delete all resource types') }),
       ]),

@@ -5,7 +5,7 @@ import { AppLink } from '#renderer/components/view/AppLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { StreamState } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
-import type { ResourceMap, Risks } from '#shared/ipc/index.ts'
+import { type ResourceMap, type Risks, selectGaps } from '#shared/ipc/index.ts'
 import type { Application } from '#shared/kinds/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -23,6 +23,8 @@ interface ApplicationCardsProps extends ContextProps {
 const minUnfolded = 7
 const maxUnfolded = 15
 const maxMarks = 16
+/** Without these, an application cannot be called healthy. */
+const essentialKinds = ['Pod', 'Service', 'Deployment', 'StatefulSet', 'DaemonSet']
 const toneLabels = {
   bad: 'Failing',
   warning: 'Warning',
@@ -62,10 +64,12 @@ export function ApplicationCards({
           : 'No applications found.'}
       </p>
     )
+  const namespaces = map.groups.map(({ namespace }) => namespace).filter(Boolean)
+  const hasGap = selectGaps(map, namespaces).some(({ kind }) => essentialKinds.includes(kind))
   const cards = toCards(
     map.groups,
     [...(report?.problems ?? []), ...(risks?.value?.risks ?? [])],
-    isChecked && map.complete && map.staleSince === null,
+    isChecked && !hasGap && map.complete && map.staleSince === null,
   )
   const troubledCount = cards.filter(({ tone }) => tone === 'bad' || tone === 'warning').length
   const limit = Math.min(maxUnfolded, Math.max(minUnfolded, troubledCount))

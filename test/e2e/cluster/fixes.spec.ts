@@ -179,7 +179,6 @@ spec:
     .poll(async () => (await cluster.kubectl(['get', 'serviceaccounts'])).stdout)
     .toContain('mailer')
 
-  await toggleRow(problemRows(page).filter({ hasText: 'ledger' }))
   await page.getByRole('button', { name: 'Replace Pod…' }).click()
   await page
     .getByRole('dialog')

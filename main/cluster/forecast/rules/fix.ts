@@ -57,7 +57,13 @@ export function* forecastFix(
     steps.slice(-1).every(({ object }) => idOfObject(object) === id)
   // A stalled rollout of a workload that already fails is an obstacle to the fix, not new harm.
   const workload = settlement.before.model.graph.get(id)
-  const obstacles = workload?.podLabels && isUnhealthy(workload) ? forecast.breaks.filter(isObstacle) : []
+  // Creating what a workload lacks can bring its next fault into view.
+  const isNextFault = ({ affected }: Break): boolean =>
+    change.before === null &&
+    affected.every(item => targets.some(({ objectId }) => objectId === idOfObject(item)))
+  const obstacles = forecast.breaks.filter(
+    workload?.podLabels && isUnhealthy(workload) ? isObstacle : isNextFault,
+  )
   const result = {
     // Repairing the Pods of a webhook that depends on itself only brings its old risk back into view.
     breaks: forecast.breaks.filter(
@@ -66,6 +72,8 @@ export function* forecastFix(
     obstacle: obstacles[0]?.detail.replaceAll('\n', ' ') ?? '',
     gaps: [...forecast.gaps, ...settlement.before.context.gaps],
   }
+  if (obstacles.some(item => item.id === problem.id && !observedCodes.has(item.code)))
+    return { ...result, effect: 'none' }
   if (targets.length === 0 || observedCodes.has(problem.code)) return { ...result, effect: 'unseen' }
   if (targets.every(remains)) return { ...result, effect: 'none' }
   const isAllChecked = problem.affectedCount <= Math.min(problem.affected.length, maxObjects)

@@ -15,7 +15,7 @@ import { type FixContext, labelOf, listContainers, type Proposal, proposeEdit } 
 import { proposeReferenceFixes } from './references.ts'
 import { describeRegression, findRegressions, proposeRollback } from './rollback.ts'
 import { proposeSelectorFixes } from './selectors.ts'
-import { proposeUnblocking } from './unblocking.ts'
+import { proposePodDeletion, proposeUnblocking } from './unblocking.ts'
 
 interface Examination extends Omit<Advice, 'fixes'> {
   /** The most direct first. */
@@ -47,7 +47,10 @@ export function examineProblem(model: ClusterModel, problem: AdviceSubject, now:
   const responsible = readObject(model, problem.responsibleObject)
   const workloads = objects.filter(object => listContainers(object).length > 0 && !hasFixedSpec(object))
   const context: FixContext = { model, problem, now, objects, responsible, workloads }
-  const regressions = findRegressions(context)
+  // If the failing Pod has an old template, the newest revision is the correction.
+  const regressions = findRegressions(context).filter(
+    ({ workload }) => proposePodDeletion(context, workload).length === 0,
+  )
   const proposals = [
     ...proposeReferenceFixes(context),
     ...proposePolicyReferences(context),

@@ -39,7 +39,10 @@ function proposeScaleUp(workload: KubeObject): readonly Proposal[] {
 }
 
 /** With OrderedReady, a StatefulSet does not replace a failing Pod after its template is corrected. */
-function proposePodDeletion({ model, problem }: FixContext, workload: KubeObject): readonly Proposal[] {
+export function proposePodDeletion(
+  { model, problem }: FixContext,
+  workload: KubeObject,
+): readonly Proposal[] {
   const revision = textAt(workload, 'status', 'updateRevision')
   const isHeld =
     at(workload, 'spec', 'updateStrategy', 'type') === 'OnDelete' ||
