@@ -319,7 +319,7 @@ export const writes = {
       subresource: z.literal('status').optional(),
     }),
   ),
-  /** Plans a JSON patch of one object, which fails if the object changes after the review. */
+  /** Plans a JSON patch of one object. Unless it has `test` operations, any change after the review fails it. */
   'writes.planPatch': method<Plan>()(
     z.strictObject({ context: contextId, ref: objectRef, kind: z.string().max(200), patch: text }),
   ),

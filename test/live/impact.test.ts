@@ -376,3 +376,22 @@ it('does not apply a reviewed patch to an object that has changed since', async 
   expect((await app.waitForRun(await app.send(plan))).phase).toBe('failed')
   expect((await app.get(target)).data).toEqual({ max: '3' })
 })
+
+it.each([
+  ['done', 'another field', 'labeled', ['label', 'configmap', 'labeled', 'team=a'], '2'],
+  ['failed', 'the tested field', 'edited', ['patch', 'configmap', 'edited', '-p={"data":{"max":"3"}}'], '3'],
+])('ends a patch with tests as %s if %s has changed', async (phase, _title, name, command, max) => {
+  const target = ref('', 'configmaps', name, 'one')
+  await cluster.apply(joinDocuments([configMap(name, '1')]))
+  const patch = JSON.stringify([
+    { op: 'test', path: '/data/max', value: '1' },
+    { op: 'replace', path: '/data/max', value: '2' },
+  ])
+  const plan = await app.engine.handlers['writes.planPatch'](
+    { context: app.context, ref: target, kind: 'ConfigMap', patch },
+    signal,
+  )
+  await cluster.kubectl([...command, '-n', 'one'])
+  expect((await app.waitForRun(await app.send(plan))).phase).toBe(phase)
+  expect((await app.get(target)).data).toEqual({ max })
+})

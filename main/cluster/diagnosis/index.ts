@@ -26,6 +26,7 @@ export { builtInFinalizers, isOperatorOf, operatorPattern } from './rules/operat
 export { explainMissingKey, workloadOf } from './rules/podCauses.ts'
 export { explainBackendPort } from './rules/portCauses.ts'
 export { listProblems } from './rules/problems.ts'
+export { parseQuotaError } from './rules/quotaErrors.ts'
 export { extensionGroupPattern, getRequiredLinks } from './rules/requiredLinks.ts'
 export { explainService } from './rules/rootCauses.ts'
 export { explainUnscheduled } from './rules/schedulingCauses.ts'

@@ -15,6 +15,8 @@ export interface AdviceState {
 const pending: AdviceState = { advice: null, error: null }
 /** Lets the watches catch up with a write, and combines the writes of one run. */
 const debounceMs = 1000
+/** The objects of a new problem are still changing, so its fixes are requested again at this age. */
+const settleMs = 30_000
 
 /** Requests the fixes of a problem while it is shown, and again if its text changes or after a write. */
 export function useAdvice(
@@ -26,8 +28,23 @@ export function useAdvice(
   const latest = useLatest(problem)
   const isEnabled = useIsViewActive() && isShown && problem !== undefined
   const writeCount = useStream('writes.historyVersion', isEnabled ? {} : null).value
+  const [settleCount, setSettleCount] = useState(0)
+  const since = problem?.since ?? 0
+  useEffect(() => {
+    const delayMs = since + settleMs - Date.now()
+    if (delayMs <= 0) return
+    const timer = setTimeout(() => setSettleCount(count => count + 1), delayMs)
+    return () => clearTimeout(timer)
+  }, [since])
   const subject = `${context} ${problem?.id}`
-  const key = JSON.stringify([subject, problem?.title, problem?.detail, problem?.affected.length, writeCount])
+  const key = JSON.stringify([
+    subject,
+    problem?.title,
+    problem?.detail,
+    problem?.affected.length,
+    writeCount,
+    settleCount,
+  ])
   const isNeeded = isEnabled && writeCount !== null && state.key !== key
   const hasResponse = state.subject === subject
   // A failed request is repeated when the problem is shown again.

@@ -13,6 +13,7 @@ import {
   toUnlinkedObject,
 } from './causes.ts'
 import { findLimitRange } from './limitRanges.ts'
+import { hasRoomNow } from './quotaErrors.ts'
 
 export interface FailedRequest {
   /** The object that reports the error. */
@@ -44,17 +45,31 @@ export function explainBlockedRequest(request: FailedRequest, context: RuleConte
   const { code, kind, name, title } = blockers[0]
   const blockingObject = findObject(kind, object.namespace, name, context)
   if (object.ref !== null && context.model.isMissing(toLink(context.model, blockingObject)))
-    return createExplanation('retry', object, {
-      title: `${object.kind} ${object.name} is waiting for its controller to retry`,
-      detail: `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
-      since,
-    })
+    return explainRetry(
+      request,
+      `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
+    )
+  const { model } = context
+  if (
+    code === 'quota' &&
+    since > 0 &&
+    object.ref &&
+    blockingObject.ref &&
+    hasRoomNow(model.readObject(toLink(model, blockingObject)), message)
+  )
+    return explainRetry(request, `${kind.kind} ${name} rejected the last request, and has since been raised.`)
   const key = `${blockingObject.namespace}|${title}`
   return {
     ...createExplanation(code, blockingObject, { title, detail: stripErrorPrefix(message), since, key }),
     blockedId: idOfObject(object),
     errorKeys: blockers.flatMap(({ errorKey }) => errorKey ?? []),
   }
+}
+
+/** A controller keeps its last error while it backs off. */
+export function explainRetry({ object, since }: FailedRequest, detail: string): Explanation {
+  const title = `${object.kind} ${object.name} is waiting for its controller to retry`
+  return createExplanation('retry', object, { title, detail, since })
 }
 
 /** Removes the part of an error that the title already states. */

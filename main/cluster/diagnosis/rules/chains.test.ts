@@ -41,7 +41,9 @@ const limitRange = (name: string, limit: object) =>
 const rejected = (message: string) =>
   object('apps/v1', 'ReplicaSet', 'shop/db', {
     spec: { replicas: 1, template: template() },
-    status: { conditions: [{ type: 'ReplicaFailure', status: 'True', message }] },
+    status: {
+      conditions: [{ type: 'ReplicaFailure', status: 'True', message, lastTransitionTime: earlier }],
+    },
   })
 
 function daemonSet(...disks: string[]) {
@@ -132,4 +134,17 @@ it.each([
   ['a DaemonSet that never matched a node', daemonSet('gpu', 'nvme')],
 ])('reports nothing for %s', (_title, objects) => {
   expect(listChains(objects)).toEqual([])
+})
+
+const quotaError =
+  'pods "db-a" is forbidden: exceeded quota: q, requested: pods=1, used: pods=2, limited: pods=2'
+const quota = (pods: string) => object('v1', 'ResourceQuota', 'shop/q', { spec: { hard: { pods } } })
+
+it.each([
+  ['quota', quotaError, quota('2')],
+  ['retry', quotaError, quota('3')],
+  ['missing', 'serviceaccount "db" not found', object('v1', 'ServiceAccount', 'shop/other')],
+  ['retry', 'serviceaccount "db" not found', object('v1', 'ServiceAccount', 'shop/db')],
+])('reports %s for the last error %s', (code, message, existing) => {
+  expect(diagnose(createModel([rejected(message), existing])).problems).toMatchObject([{ code }])
 })

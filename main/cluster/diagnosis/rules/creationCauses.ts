@@ -12,7 +12,7 @@ import { findDenials } from '#shared/admission/trace/denials.ts'
 import { describeKnownError } from '#shared/admission/trace/knownErrors.ts'
 import { type GroupKind, kinds } from '#shared/kinds/index.ts'
 import { withAddedFields } from './addedFields.ts'
-import { explainBlockedRequest, stripErrorPrefix } from './blockedRequests.ts'
+import { explainBlockedRequest, explainRetry, stripErrorPrefix } from './blockedRequests.ts'
 import {
   createExplanation,
   type Explanation,
@@ -42,8 +42,12 @@ export function explainCreateFailure(
   if (blockedExplanation !== null) return withAddedFields(blockedExplanation, owner, symptom, context)
   for (const [pattern, kind] of notFoundPatterns) {
     const name = pattern.exec(message)?.[1]
-    if (name !== undefined)
-      return explainMissing(owner, linkByName(context.model, kind, owner.namespace, name), since)
+    if (name === undefined) continue
+    const link = linkByName(context.model, kind, owner.namespace, name)
+    // A predicted error has no time, and is never out of date.
+    return since > 0 && context.model.find(link).resources.length > 0
+      ? explainRetry(request, `${kind.kind} ${name} was missing, and has since been created.`)
+      : explainMissing(owner, link, since)
   }
   const workload = workloadOf(owner, context)
   const title = `${workload.kind.kind} ${workload.name} cannot create Pods`

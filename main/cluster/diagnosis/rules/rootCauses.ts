@@ -123,12 +123,25 @@ export class RootCauses {
         },
         this.#context,
       )
-    if (dependency === undefined) return explainIsolatedBackend(failure, this.#context)
+    if (dependency === undefined)
+      return explainIsolatedBackend(failure, this.#context) ?? explainWrongPort(failure, this.#context)
     const link = toLink(model, dependency)
     if (dependency.ref === null) return explainMissing(null, link)
     const [service] = model.find(link).resources
     return service === undefined ? null : explainService(service, this.#context)
   }
+}
+
+/** A failing call confirms that an undeclared target port is wrong. */
+function explainWrongPort(
+  { service, responsibleObject, code }: Failure,
+  { model, explain }: RuleContext,
+): Explanation | null {
+  const backendId =
+    code === 'apiService' ? model.graph.get(idOfObject(responsibleObject))?.links[0]?.id : undefined
+  const backend = model.graph.get(service ? idOfObject(service) : (backendId ?? ''))
+  const result = backend && explain(backend)
+  return result?.cause.code === 'targetPort' ? result : null
 }
 
 /** Explains why a Service has no ready endpoints. */

@@ -22,6 +22,7 @@ interface Examination extends Omit<Advice, 'fixes'> {
   readonly proposals: readonly Proposal[]
 }
 
+const minuteMs = 60_000
 const maxObjects = 12
 const maxProposals = 8
 /** The causes that an edit of the responsible object can repair, if no better fix is known. */
@@ -69,7 +70,11 @@ export function examineProblem(model: ClusterModel, problem: AdviceSubject, now:
   const unique = proposals.filter(
     (item, index) => proposals.findIndex(other => isEqual(other.change, item.change)) === index,
   )
-  const change = findPrecedingChange(found, regressions, problem.since)
+  const latest = findPrecedingChange(found, regressions, problem.since)
+  // A wrong reference fails at once. Otherwise its target was deleted, which leaves no record.
+  const isAfterDeletion =
+    problem.responsibleObject.ref === null && problem.since - (latest?.time ?? 0) > minuteMs
+  const change = isAfterDeletion ? null : latest
   // Of two objects that do not match, the one that changed last is more likely to be wrong.
   const changed = found.find(({ link }) => link === change?.object)?.object
   const rankOf = (proposal: Proposal): number => Number(proposal.change.before !== changed)

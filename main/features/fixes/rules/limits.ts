@@ -1,6 +1,6 @@
 /** Raises or removes a memory limit, a quota or a bound of a LimitRange. */
 
-import { findViolatedLimits } from '#main/cluster/diagnosis/index.ts'
+import { findViolatedLimits, parseQuotaError } from '#main/cluster/diagnosis/index.ts'
 import { withoutValue, withValue } from '#shared/diff/index.ts'
 import {
   at,
@@ -14,11 +14,10 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { formatQuantity } from '#shared/quantity/quantity.ts'
-import { addResources, type ResourceList, toQuantity } from '#shared/quantity/resourceList.ts'
+import { addResources, type ResourceList, resourceListAt } from '#shared/quantity/resourceList.ts'
 import { type FixContext, labelOf, listContainers, mapMappings, type Proposal, toUpdate } from './proposal.ts'
 
 /** Source: k8s.io/apiserver, pkg/admission/plugin/resourcequota. */
-const exceededPattern = /exceeded quota: \S+, requested: (\S+), used: (\S+), limited:/
 const unspecifiedPattern = /(?:must specify|;) (\S+) for:/g
 const maxPods = 100
 /** The default `maxSurge` of a Deployment. */
@@ -51,9 +50,9 @@ function proposeRemoval(object: KubeObject, paths: readonly FieldPath[]): Propos
 function proposeMemory(workload: KubeObject, name: string | undefined): readonly Proposal[] {
   const container = listContainers(workload).find(item => at(item, 'name') === name)
   const limit = textAt(container, 'resources', 'limits', 'memory')
-  const limits = parseResources(`memory=${limit}`)
+  const limits = resourceListAt({ limits: { memory: limit } }, 'limits')
   const { memory } = formatResources(addResources(limits, limits))
-  if (memory === undefined) return []
+  if (limit === '' || memory === undefined) return []
   const after = mapMappings(workload, mapping =>
     mapping === container ? fieldsOf(withValue(mapping, ['resources', 'limits', 'memory'], memory)) : mapping,
   )
@@ -63,8 +62,8 @@ function proposeMemory(workload: KubeObject, name: string | undefined): readonly
 
 /** Makes room for the missing Pods, and for one rolling update. */
 function proposeQuota({ problem, workloads }: FixContext, quota: KubeObject): readonly Proposal[] {
-  const [, requested, used] = exceededPattern.exec(problem.detail) ?? []
-  if (requested === undefined || used === undefined) return []
+  const error = parseQuotaError(problem.detail)
+  if (error === null) return []
   const desired = workloads.map(
     item => numberAt(item, 'spec', 'replicas') ?? numberAt(item, 'status', 'desiredNumberScheduled') ?? 1,
   )
@@ -78,9 +77,7 @@ function proposeQuota({ problem, workloads }: FixContext, quota: KubeObject): re
   const podCount = missingCount + Math.ceil(surgeShare * Math.max(1, ...desired))
   if (podCount > maxPods) return []
   const values = formatResources(
-    new Array<ResourceList>(podCount)
-      .fill(parseResources(requested))
-      .reduce(addResources, parseResources(used)),
+    new Array<ResourceList>(podCount).fill(error.requested).reduce(addResources, error.used),
   )
   const hard = fieldsOf(at(quota, 'spec', 'hard'))
   // The error can be older than the quota's current limits.
@@ -93,20 +90,10 @@ function proposeQuota({ problem, workloads }: FixContext, quota: KubeObject): re
       label: 'Raise quota',
       // A limit of zero is a ban.
       weakens: raised.some(([name]) => quantityToNumber(String(hard[name])) === 0),
-      title: `Raise ${labelOf(quota)} to ${raised.map(pair => pair.join('=')).join(', ')}`,
+      title: `Raise ${labelOf(quota)} to ${raised.map(pair => pair.join('=')).join(', ')}, with room for a rolling update`,
       change: toUpdate(quota, withValue(quota, ['spec', 'hard'], { ...hard, ...Object.fromEntries(raised) })),
     },
   ]
-}
-
-/** Reads a list such as `cpu=1,memory=2Gi`. */
-function parseResources(text: string): ResourceList {
-  const pairs = text.split(',').flatMap(pair => {
-    const [name = '', value] = pair.split('=')
-    const quantity = toQuantity(value)
-    return quantity === null ? [] : [[name, quantity] as const]
-  })
-  return new Map(pairs)
 }
 
 function formatResources(resources: ResourceList): Fields {

@@ -1,5 +1,6 @@
 /** Compares a failing workload with its last revision that worked. */
 
+import { formatNameList } from '#shared/admission/model/format.ts'
 import {
   changeCauseAnnotation,
   readRevisions,
@@ -156,6 +157,9 @@ export function proposeRollback(
     problem.code === 'image'
       ? changes.some(({ path }) => /image|serviceAccount|ontainers(\[[^\]]*\])?$/.test(formatPath(path)))
       : templateCodes.has(problem.code)
+  const others = changes
+    .filter(({ path }) => path[0] === 'spec' && !path.includes('image'))
+    .map(formatTemplateField)
   let after = withValue(workload, podTemplatePath(kindOf(workload)), template)
   // Like kubectl, also restores the revision's change-cause annotation.
   if (workload.kind === 'Deployment' && changeCause !== current.changeCause)
@@ -166,6 +170,7 @@ export function proposeRollback(
       title: `Roll back ${labelOf(workload)} to revision ${revision}`,
       change: toUpdate(workload, after),
       revision,
+      ...(changesImage && others.length > 0 && { caveat: `This also reverts ${formatNameList(others, 3)}.` }),
       // If admission rejects the new settings, the old ones were the stricter.
       weakens: !['podSecurity', 'policy'].includes(problem.code) && changes.some(changesSecurity),
       isGuess: !isSuspect || !(mayHelp || namesCause(changes, problem.responsibleObject.name)),

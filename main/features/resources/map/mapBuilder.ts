@@ -228,7 +228,8 @@ export class MapBuilder {
 
   #formatEndpoints(service: GraphResource): string {
     // The EndpointSlice still lists the Pods, but without a port.
-    if (this.#options.diagnosis.explain(service)?.cause.code === 'targetPort') return '0 endpoints'
+    const explanation = this.#options.diagnosis.explain(service)
+    if (explanation?.cause.code === 'targetPort' && !explanation.isLikely) return '0 endpoints'
     const slices = this.#options.diagnosis.model.graph
       .childrenOf(service)
       .filter(({ kind }) => kind === endpointSliceKind)

@@ -81,7 +81,11 @@ export async function planPatch(
 ): Promise<Plan> {
   const { metadata } = await deps.contexts.get(context).get(ref, signal)
   const operations = tryParseJsonExact(patch)
-  const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion }
+  // A patch with its own tests must survive status updates, which a failing workload has all the time.
+  const isGuarded = Array.isArray(operations) && operations.some(item => item?.op === 'test')
+  const precondition = isGuarded
+    ? { op: 'test', path: '/metadata/uid', value: metadata.uid }
+    : { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion }
   const values = Array.isArray(operations) ? [[precondition, ...operations]] : []
   const request = buildPatchRequest({ ref, kind }, 'json', values, 'Strict')
   const title = `Patch ${request.objectLabel} in ${deps.contextLabel(context)}`
