@@ -73,7 +73,7 @@ function application(name: string, isFailing: boolean): readonly KubeObject[] {
   const deployment = createReleaseObject('apps/v1', 'Deployment', '', null, currentWorkload)
   const replicaSet = createReleaseObject('apps/v1', 'ReplicaSet', '-new', deployment, currentWorkload)
   const service = createReleaseObject('v1', 'Service', '', null, {
-    spec: { selector, ports: [{ port: 80 }] },
+    spec: { selector, ports: [{ port: 80, targetPort: 8080 }] },
   })
   const pods = Array.from({ length: replicas }, (_, index) =>
     createReleaseObject('v1', 'Pod', `-${index}`, replicaSet, {
