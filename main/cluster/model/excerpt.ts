@@ -31,7 +31,10 @@ function selectFields(kindKey: string, object: KubeObject): object | null {
     case '/PersistentVolumeClaim':
       return { spec, status: pick(status, 'phase') }
     case 'policy/PodDisruptionBudget':
-      return { status: pick(status, 'expectedPods', 'desiredHealthy') }
+      return {
+        spec: pick(spec, 'minAvailable', 'maxUnavailable'),
+        status: pick(status, 'expectedPods', 'desiredHealthy'),
+      }
     case 'batch/CronJob':
       return status ? { spec: pick(spec, 'schedule', 'concurrencyPolicy'), status } : null
     case 'networking.k8s.io/Ingress':

@@ -46,6 +46,24 @@ const rejected = (message: string) =>
     },
   })
 
+const gatedPod = object(
+  'v1',
+  'Pod',
+  'shop/db-0',
+  {
+    spec: template().spec,
+    status: {
+      phase: 'Pending',
+      conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }],
+    },
+  },
+  {
+    labels: { app: 'db' },
+    creationTimestamp: earlier,
+    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db', controller: true }],
+  },
+)
+
 function daemonSet(...disks: string[]) {
   const templates = disks.map(disk => template({ nodeSelector: { disk } }))
   const managedFields = [
@@ -100,6 +118,24 @@ it.each([
     [statefulSet(), service('peers', { clusterIP: 'None', selector: { app: 'ddb' } })],
   ],
   ['Service/db StatefulSet/db', [statefulSet(), service('db', {}), abandoned]],
+  [
+    'StatefulSet/db',
+    [
+      { ...statefulSet({ schedulingGates: [{ name: 'hold' }] }), status: { ...status, readyReplicas: 0 } },
+      gatedPod,
+    ],
+  ],
+  [
+    'PodDisruptionBudget/db StatefulSet/db',
+    [
+      statefulSet(),
+      gatedPod,
+      object('policy/v1', 'PodDisruptionBudget', 'shop/db', {
+        spec: { selector: { matchLabels: { app: 'db' } } },
+        status: { expectedPods: 0 },
+      }),
+    ],
+  ],
   ['DaemonSet/db', daemonSet('ssd', 'nvme')],
   [
     'ReplicaSet/db LimitRange/b',

@@ -5,6 +5,8 @@ import {
   type ClusterModel,
   type GraphResource,
   internKind,
+  linkByName,
+  namespaceKind,
   nodeKind,
   nodeNameOf,
   podKind,
@@ -68,12 +70,14 @@ function findDependent(
 
 function findCounterparts(
   model: ClusterModel,
-  { code, responsibleObject, chain, detail }: ClusterProblem,
+  { code, responsibleObject, chain, detail, finding }: ClusterProblem,
 ): readonly GraphResource[] {
   const find = (): readonly GraphResource[] =>
     responsibleObject.ref === null ? [] : model.find(toLink(model, responsibleObject)).resources
   if (responsibleObject.kind === 'PodDisruptionBudget')
     return find().flatMap(pdb => findSelectedWorkloads(model, pdb))
+  if (code === 'webhook' && finding.startsWith('webhook-deadlock'))
+    return findDeadlockInputs(model, responsibleObject, chain)
   switch (code) {
     case 'targetPort':
     case 'endpoints':
@@ -103,6 +107,28 @@ function findSelectedWorkloads(model: ClusterModel, { links }: GraphResource): r
     .filter(({ selector }) => selector !== null)
     .flatMap(link => model.find(link).resources)
   return [...new Set(selected.map(item => model.rootOf(item)))]
+}
+
+/** The node that a webhook's Pods had to leave, and their namespace if it lacks a label that would exempt it. */
+function findDeadlockInputs(
+  model: ClusterModel,
+  configuration: LinkedObject,
+  chain: readonly LinkedObject[],
+): readonly GraphResource[] {
+  const workload = chain.map(item => model.graph.get(idOfObject(item))).findLast(item => item?.podLabels)
+  if (workload === undefined) return []
+  const exemptsByLabel = listAt(model.graph.get(idOfObject(configuration))?.object, 'webhooks')
+    .flatMap(webhook => listAt(webhook, 'namespaceSelector', 'matchExpressions'))
+    .some(item => /Not/.test(textAt(item, 'operator')) && at(item, 'key') !== 'kubernetes.io/metadata.name')
+  const namespaces = exemptsByLabel
+    ? model.find(linkByName(model, namespaceKind, '', workload.namespace)).resources
+    : []
+  const nodes = findClosedNodes(model, workload).filter(
+    ({ excerpt }) =>
+      at(excerpt, 'spec', 'unschedulable') === true ||
+      listAt(excerpt, 'spec', 'taints').some(taint => at(taint, 'effect') === 'NoExecute'),
+  )
+  return [...namespaces, ...nodes]
 }
 
 function findOnlyService(model: ClusterModel, { links }: GraphResource): readonly GraphResource[] {

@@ -31,6 +31,7 @@ import { refineStatus } from './reportedErrors.ts'
 import { getRequiredLinks, isScheduledCronJob, mayHaveProblem, showsFailure } from './requiredLinks.ts'
 import { RootCauses } from './rootCauses.ts'
 import { RouteCauses } from './routeCauses.ts'
+import { explainBudgetWithoutLimit, explainGatedPods, isBudgetWithoutLimit } from './silentBlockers.ts'
 import { explainImpossibleBudget, explainIngressClass, explainStatus } from './statusCauses.ts'
 import { explainUnlinkedService, hasOptionalPods } from './unlinkedServices.ts'
 import { explainSharedClaim, explainUnboundPvc, hasReplicasWithClaim } from './volumeCauses.ts'
@@ -149,6 +150,7 @@ export class Diagnosis implements RuleContext {
       syncErrorPattern.test(reason) && resource.links.some(({ relation }) => relation === 'manages')
     const cause =
       this.#explainRejectedPods(resource, children) ??
+      explainGatedPods(children, this) ??
       this.#explainSource(resource) ??
       (isSyncError ? null : this.#explainChildren(resource, children)) ??
       explainBlockedRequest(
@@ -169,6 +171,7 @@ export class Diagnosis implements RuleContext {
 
   /** Finds the problems that an object's health does not show. */
   #explainHealthy(resource: GraphResource): Explanation | null {
+    if (isBudgetWithoutLimit(resource)) return explainBudgetWithoutLimit(resource, this)
     if (isIdleDaemonSet(resource)) return explainIdleDaemonSet(resource, this)
     const brokenLink = this.#explainBrokenLink(resource)
     const isCronJob = isScheduledCronJob(resource)

@@ -1,5 +1,6 @@
 import { eventKind, type GraphResource, isUnhealthy, type Link, podKind } from '#main/cluster/model/index.ts'
 import { isIdleDaemonSet } from './daemonSetCauses.ts'
+import { isBudgetWithoutLimit } from './silentBlockers.ts'
 import { hasOptionalPods } from './unlinkedServices.ts'
 
 export const extensionGroupPattern = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
@@ -12,6 +13,7 @@ export function mayHaveProblem(resource: GraphResource): boolean {
       resource.churn !== null ||
       isScheduledCronJob(resource) ||
       hasOptionalPods(resource) ||
+      isBudgetWithoutLimit(resource) ||
       isIdleDaemonSet(resource) ||
       getRequiredLinks(resource).length > 0)
   )

@@ -4,7 +4,7 @@ import { idOfObject, toLink } from '#main/cluster/diagnosis/index.ts'
 import { isUnhealthy } from '#main/cluster/model/index.ts'
 import type { Steps } from '#shared/async/index.ts'
 import type { AdviceSubject, Break } from '#shared/ipc/index.ts'
-import { type Cause, referencesOf } from '#shared/kinds/index.ts'
+import { type Cause, type LinkedObject, referencesOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import { findUnsatisfiableBudgets, pdbKind } from './budgets.ts'
@@ -76,7 +76,14 @@ export function* forecastFix(
     return { ...result, effect: 'none' }
   if (targets.length === 0 || observedCodes.has(problem.code)) return { ...result, effect: 'unseen' }
   if (targets.every(remains)) return { ...result, effect: 'none' }
-  const isAllChecked = problem.affectedCount <= Math.min(problem.affected.length, maxObjects)
+  // The forecast does not check the Secret keys of a workload that the fix leaves alone.
+  const isUnchecked = (item: LinkedObject): boolean =>
+    problem.code === 'key' &&
+    isControllerKind(toLink(input.model, item).kind) &&
+    !targets.some(({ objectId }) => objectId === idOfObject(item))
+  const isAllChecked =
+    !problem.affected.some(isUnchecked) &&
+    problem.affectedCount <= Math.min(problem.affected.length, maxObjects)
   return { ...result, effect: after.length === 0 && isAllChecked ? 'resolves' : 'partial' }
 }
 
