@@ -264,3 +264,19 @@ it('waits for a container that its startup probe still allows to start', async (
   )
   expect(problem).toBeUndefined()
 })
+
+it('promises nothing if another workload lacks the same key of a Secret', async () => {
+  const env = [{ name: 'URL', valueFrom: { secretKeyRef: { name: 'db', key: 'adress' } } }]
+  const waiting = {
+    reason: 'CreateContainerConfigError',
+    message: "couldn't find key adress in Secret shop/db",
+  }
+  const web = workload([{ env }], { state: { waiting } })
+  const api = JSON.parse(JSON.stringify(web).replaceAll('web', 'api'))
+  const secret = object('v1', 'Secret', 'shop/db', { data: { address: btoa('db') } })
+  expect((await advise([...web, secret])).writes).toMatchObject([{ outcome: 'resolves' }])
+  expect((await advise([...web, ...api, secret])).writes).toMatchObject([
+    { outcome: 'unknown' },
+    { outcome: 'unknown' },
+  ])
+})

@@ -30,7 +30,8 @@ it.each([
   ['a declared name', { ports: [{ port: 80, targetPort: 'http' }] }, []],
   ['an undeclared number', { ports: [{ port: 80, targetPort: 9000 }] }, ['targetPort']],
   ['one unknown name of two', { ports: [typo, { port: 81, targetPort: 'http' }] }, []],
-  ['a headless Service', { clusterIP: 'None', ports: [typo] }, []],
+  ['a headless Service', { clusterIP: 'None', ports: [{ port: 80, targetPort: 'metrics' }] }, []],
+  ['a misspelled name in a headless Service', { clusterIP: 'None', ports: [typo] }, ['targetPort']],
   ['another protocol', { ports: [{ port: 80, targetPort: 'http', protocol: 'UDP' }] }, ['targetPort']],
   ['no selected Pod', { selector: { app: 'wbe' }, ports: [typo] }, ['selector']],
 ])('checks the targetPort with %s', async (_name, fields, codes) => {
