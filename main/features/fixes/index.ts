@@ -5,6 +5,7 @@ import { checkFix, type FixForecast, type ForecastDependencies } from '#main/clu
 import { readModel } from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import type { CommandTarget } from '#shared/commands/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { Advice, AdviceSubject, Fix, ForecastStatus, HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { formatFixCommand, toAction } from './actions.ts'
@@ -48,7 +49,10 @@ async function advise(
 ): Promise<Advice> {
   const { context } = api
   const now = deps.getSnapshotTime(context) ?? deps.clock.now()
-  const { value } = await readModel({ ...deps, api, signal }, model => examineProblem(model, problem, now))
+  const { value, status } = await readModel({ ...deps, api, signal }, model =>
+    examineProblem(model, problem, now),
+  )
+  if (!status.complete) throw appError('unreachable', 'Timed out while reading the objects of this problem.')
   const { proposals, ...evidence } = value
   const check = async (proposal: Proposal): Promise<readonly Fix[]> => {
     const { label, title, change, weakens = false } = proposal

@@ -69,19 +69,19 @@ function proposeNames(
   if (names.includes(link.name)) return []
   const name = findIntendedName(link.name, names)
   if (name === null) return names.length === 0 ? proposeNamespaces(model, link, referrers) : []
-  const users = privateKinds.includes(link.kind.kind)
-    ? model.findReferrers(linkByName(model, link.kind, link.namespace, name), podKind).resources
-    : []
+  const { resources: users, availability } = privateKinds.includes(link.kind.kind)
+    ? model.findReferrers(linkByName(model, link.kind, link.namespace, name), podKind)
+    : { resources: [], availability: 'known' }
   const ownerIds = users.map(pod => model.rootOf(pod).uid)
   const isForeign = ({ metadata: { uid = '' } }: KubeObject): boolean =>
-    users.length > 0 && !ownerIds.includes(uid)
+    availability !== 'known' || (users.length > 0 && !ownerIds.includes(uid))
   // Two workloads must not write to one volume because their claims have similar names.
   return referrers
     .filter(object => link.kind !== pvcKind || !isForeign(object))
     .map(object => ({
       label: 'Fix name',
       ...(isForeign(object) && {
-        caveat: `Other workloads use ${name}. Check that it is meant to be shared.`,
+        caveat: `Other workloads may use ${name}. Check that it is meant to be shared.`,
       }),
       title: `Use ${link.kind.kind} ${name} instead of ${link.name} in ${labelOf(object)}`,
       change: toUpdate(

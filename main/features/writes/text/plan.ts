@@ -73,7 +73,7 @@ export async function planManifest(
   return services.plans.create(context, input, signal, source)
 }
 
-/** Plans a JSON patch pinned to the current resourceVersion, because list indexes can shift. */
+/** List indexes can shift, so a JSON patch without tests is pinned to the current resourceVersion. */
 export async function planPatch(
   { deps, plans }: Pick<PlanServices, 'deps' | 'plans'>,
   { context, ref, kind, patch }: Parameters<HandlersOf<'writes'>['writes.planPatch']>[0],
