@@ -6,6 +6,16 @@ export * from './admission.ts'
 export { applicationGroupId, detectApplication } from './applications.ts'
 export { bindingParamReferences, webhookKinds } from './configuration.ts'
 export * from './crdVersions.ts'
+export {
+  type DeliveryKind,
+  deliveryGroups,
+  deliveryKindOf,
+  type FluxReference,
+  getArgoSources,
+  getAutomatedSync,
+  getFluxDependencies,
+  getFluxSource,
+} from './deliveries.ts'
 export type * from './graphTypes.ts'
 export * from './health.ts'
 export { nodeStatus } from './healthCluster.ts'
