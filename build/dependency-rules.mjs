@@ -41,7 +41,7 @@ const layers = {
     'diff kinds printing rbac',
     'cel changes manifest network scheduling',
     'apiserver',
-    'admission',
+    'admission gitops',
     'policy',
     'drift',
     'ipc',

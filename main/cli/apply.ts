@@ -1,15 +1,15 @@
 import { createInterface } from 'node:readline/promises'
 import { type Command, Option } from 'commander'
-import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import type { Consequence, Plan, PlanStep, Run } from '#shared/ipc/index.ts'
+import type { Plan, PlanStep, Run } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
+import { printConsequence } from './consequences.ts'
 import { formatDiff } from './diff.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
 import { forecastTimeoutMs, printImpact } from './impact.ts'
 import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
 import type { OpenedSource } from './session.ts'
-import { hangingIndent, oneLine, printError } from './terminal.ts'
+import { oneLine, printError } from './terminal.ts'
 
 interface ApplyOptions extends ManifestOptions {
   readonly dryRun: 'server' | 'none'
@@ -62,12 +62,6 @@ async function apply(options: ApplyOptions): Promise<void> {
     return confirmation !== null && executePlan(source, plan, confirmation)
   })
   if (!succeeded) throw new ExitError(1)
-}
-
-function printConsequence({ severity, text, refs, total }: Consequence): void {
-  console.error(`${severity === 'info' ? 'note' : severity}: ${hangingIndent(text)}`)
-  for (const { kind, ref } of refs) console.error(`  ${oneLine(formatObjectName(kind, ref))}`)
-  if (total > refs.length) console.error(`  and ${total - refs.length} more`)
 }
 
 function formatPreview({ title, isUnchanged, hasDryRun, live, changes }: PlanStep): string {

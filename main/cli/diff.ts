@@ -1,6 +1,7 @@
 import type { Command } from 'commander'
 import type { FileStep } from '#main/features/writes/text/filePlan.ts'
 import { printForDiff, unifiedDiff } from '#shared/diff/index.ts'
+import { printConsequence } from './consequences.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
@@ -23,6 +24,7 @@ async function diff(options: ManifestOptions): Promise<number> {
   return withPlan(options, async (steps, plan, source) => {
     const lines = steps.flatMap(formatDiff)
     if (lines.length > 0) console.log(lines.join('\n'))
+    plan.consequences.filter(({ revert }) => revert !== undefined).forEach(printConsequence)
     await printImpact(source, plan)
     if (steps.some(step => step.problem !== undefined || step.isDryRunRejected)) return exitCodes.failed
     return lines.length > 0 ? exitCodes.different : exitCodes.same

@@ -109,6 +109,8 @@ export interface PlanStep {
 export interface Consequence {
   readonly severity: 'info' | 'warning' | 'danger'
   readonly text: string
+  /** Set if the text says what Flux, Argo CD or Helm does with the change. */
+  readonly revert?: 'reverted' | 'stays' | 'unknown'
   /** The first few affected objects, out of `total`. */
   readonly refs: readonly { readonly kind: string; readonly ref: ObjectRef }[]
   readonly total: number

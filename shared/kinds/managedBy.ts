@@ -9,7 +9,13 @@ export interface ManagedBy {
   readonly name: string
 }
 
-const argoManagers = ['argocd-controller', 'argocd-application-controller']
+/** The field managers under which each tool writes. */
+export const toolFieldManagers: Readonly<Record<ManagedBy['kind'], readonly string[]>> = {
+  Kustomization: ['kustomize-controller'],
+  HelmRelease: ['helm-controller'],
+  Application: ['argocd-controller', 'argocd-application-controller'],
+  release: ['helm'],
+}
 
 /** Reads the labels, annotations and field managers of Helm, Argo CD and Flux. Null if none manages the object. */
 export function managedBy(object: KubeObject): ManagedBy | null {
@@ -26,7 +32,7 @@ export function managedBy(object: KubeObject): ManagedBy | null {
   const match = candidates.find(({ name }) => name !== '')
   if (match !== undefined) return match
   const managers = listAt(object, 'metadata', 'managedFields').map(entry => textAt(entry, 'manager'))
-  return managers.some(manager => argoManagers.includes(manager))
+  return managers.some(manager => toolFieldManagers.Application.includes(manager))
     ? { tool: 'Argo CD', kind: 'Application', name: label('app.kubernetes.io/instance') }
     : null
 }

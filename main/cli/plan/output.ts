@@ -51,6 +51,13 @@ function listNotes(api: ApiClient, result: PlanResult): readonly Remark[] {
       code,
       reason: joinSentences(title, detail),
     })),
+    ...listReverts(result).flatMap(({ text, refs, revert }) =>
+      refs.map(item => ({
+        object: toReference(item),
+        code: revert === 'stays' ? 'managed' : 'revert',
+        reason: text,
+      })),
+    ),
     ...listEffects(result, undefined),
     ...listEffects(result, 'resolves'),
   ]
@@ -62,6 +69,9 @@ const joinSentences = (title: string, detail: string): string =>
 /** The direct effects that cannot be undone, such as lost data. */
 const listDangers = ({ plan }: PlanResult): readonly Consequence[] =>
   plan.consequences.filter(({ severity }) => severity === 'danger')
+
+const listReverts = ({ plan }: PlanResult): readonly Consequence[] =>
+  plan.consequences.filter(({ revert }) => revert !== undefined)
 
 function summarize(result: PlanResult): string {
   const { impact, rejections, changeCount, incomplete } = result
@@ -82,8 +92,8 @@ export function formatPlanResult(result: PlanResult): string {
       ...indentLines(message),
     ]),
     formatForecast(impact),
-    listDangers(result).flatMap(({ text, refs }) => [
-      `danger: ${text}`,
+    [...listDangers(result), ...listReverts(result)].flatMap(({ severity, text, refs }) => [
+      `${severity}: ${text}`,
       ...refs.map(item => `  ${formatResultObject(toReference(item))}`),
     ]),
     impact.notPredicted.length > 0 ? [`Not predicted: ${impact.notPredicted.join(', ')}`] : [],

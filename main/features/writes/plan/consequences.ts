@@ -1,7 +1,7 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import type { PlannedStep } from './step.ts'
 
-export type Effect = Pick<Consequence, 'severity' | 'text'>
+export type Effect = Pick<Consequence, 'severity' | 'text' | 'revert'>
 
 const maxRefs = 20
 
@@ -18,6 +18,7 @@ export function groupEffects(
   return [...Map.groupBy(effects, ({ text }) => text)].map(([text, group]) => ({
     severity: group[0]?.severity ?? 'info',
     text,
+    ...(group[0]?.revert && { revert: group[0].revert }),
     refs: group.slice(0, maxRefs).map(({ target }) => target),
     total: group.length,
   }))

@@ -1,9 +1,8 @@
-import { isCrdUpdate } from '#shared/ipc/index.ts'
+import { isCrdUpdate, type Plan } from '#shared/ipc/index.ts'
 import { apiVersionOf, type KubeObject, type ManifestRef, textAt } from '#shared/kube/index.ts'
 import { type ObjectChange, withoutResourceVersion } from '#shared/overlay/index.ts'
 import type { PlannedChanges, RejectedStep, UnpreviewedStep } from '../types.ts'
 import { isSameContent } from './localWrite.ts'
-import type { StoredPlan } from './plans.ts'
 import { effectivePropagation, type PropagationPolicy } from './propagation.ts'
 import { isManifest, parseManifestBody, parseRequestBody, parseRequestPath } from './request.ts'
 import { applyScale } from './scale.ts'
@@ -14,7 +13,10 @@ import { getRejection, isBlockedByPdb, isEviction, writesObject } from './verdic
  * Returns the changes that the given steps make to objects. Scaling changes a workload, and eviction deletes a Pod.
  * An eviction that a PodDisruptionBudget blocks cannot be selected, but is included for the forecast to explain.
  */
-export function getPlannedChanges({ plan, steps }: StoredPlan, indexes: readonly number[]): PlannedChanges {
+export function getPlannedChanges(
+  { plan, steps }: { readonly plan: Plan; readonly steps: readonly PlannedStep[] },
+  indexes: readonly number[],
+): PlannedChanges {
   const selected = new Set(indexes)
   const included = steps.filter(
     planned => (selected.has(planned.step.index) || isBlockedByPdb(planned)) && writesObject(planned),
@@ -44,7 +46,7 @@ function isUnchanged({ step, prediction }: PlannedStep): boolean {
 }
 
 /** Returns null if the result of the step is unknown. */
-function toObjectChange(planned: PlannedStep): ObjectChange | null {
+export function toObjectChange(planned: PlannedStep): ObjectChange | null {
   const { step, request, live, result, prediction, scaleTarget, replicasPath } = planned
   if (isEviction(planned)) return live && { before: live, after: null, removal: 'evict' }
   if (step.method === 'DELETE')

@@ -7,7 +7,6 @@ import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
 import { type ContextId, matchesContextName, refKey } from '#shared/kube/index.ts'
 import type { FollowUps, PlannedRequest, PlanRequest, WritesDependencies } from '../types.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
-import { groupEffects } from './consequences.ts'
 import { withPredictions } from './predictions.ts'
 import { getReadOnlyWarnings } from './readOnlyWarnings.ts'
 import { createReplicasPathLookup } from './scale.ts'
@@ -76,7 +75,7 @@ export class Plans {
         // An undo includes the review of a deletion, which has the same warnings.
         ...consequences.filter(({ text }) => !readOnlyWarnings.includes(text)),
         ...(getConsequences?.(steps) ?? []),
-        ...groupToolWarnings(steps),
+        ...(await getToolWarnings(api, steps, signal)),
         ...readOnlyWarnings.map((text): Consequence => ({ severity: 'warning', text, refs: [], total: 0 })),
         ...(isReadOnly ? [createReadOnlyNotice(this.#deps.settings.readOnlyReason)] : []),
       ],
@@ -107,13 +106,18 @@ export class Plans {
         throw appError('invalid', `The change does not need “${request.title}”.`)
       return { ...request, isFollowUp: true, dependsOn: needed.map(({ step }) => step.index) }
     })
-    const added = await this.#planSteps(this.#deps.contexts.get(context), followUps, signal, stored.steps)
+    const api = this.#deps.contexts.get(context)
+    const added = await this.#planSteps(api, followUps, signal, stored.steps)
     const steps = [...stored.steps, ...added]
     const plan: Plan = {
       ...stored.plan,
       id: randomUUID(),
       steps: limitPreviewSize(steps),
-      consequences: [...stored.plan.consequences, ...consequences, ...groupToolWarnings(added)],
+      consequences: [
+        ...stored.plan.consequences,
+        ...consequences,
+        ...(await getToolWarnings(api, added, signal)),
+      ],
       confirmation: confirmIfNotPreviewed(added, stored.plan.confirmation),
       canSend: !stored.plan.isReadOnly && steps.some(isSendable),
     }
@@ -220,10 +224,6 @@ export class Plans {
 
 function isSendable({ step }: PlannedStep): boolean {
   return step.problem === undefined && !step.isUnchanged && !step.isOwnershipOnly
-}
-
-function groupToolWarnings(steps: readonly PlannedStep[]): readonly Consequence[] {
-  return groupEffects(steps, step => getToolWarnings(step).map(text => ({ severity: 'warning', text })))
 }
 
 /** A write that could not be previewed needs a typed confirmation. */

@@ -1,47 +1,108 @@
+import type { ApiClient } from '#main/cluster/api/index.ts'
 import { kubectlManager, parseLastApplied } from '#shared/apiserver/apply/kubectl.ts'
 import { createManagerLookup, getAppliedFields } from '#shared/apiserver/apply/owners.ts'
-import { type ManagedBy, managedBy } from '#shared/kinds/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
+import {
+  describeRevert,
+  formatFields,
+  isToolWrite,
+  predictRevert,
+  type Revert,
+} from '#shared/gitops/index.ts'
+import type { Consequence } from '#shared/ipc/index.ts'
+import { deliveryKindOf, managedBy } from '#shared/kinds/index.ts'
 import { type FieldPath, formatPath, type KubeObject } from '#shared/kube/index.ts'
+import { ManagerReader } from '../gitops/managers.ts'
+import { getMergeSchema } from '../work/jobs.ts'
+import { type Effect, groupEffects } from './consequences.ts'
+import { toObjectChange } from './plannedChanges.ts'
 import { parseRequestPath } from './request.ts'
+import { createSchemaLookup, type SchemaLookup } from './schemas.ts'
 import type { PlannedStep } from './step.ts'
 
 /** Commands that fail on a field conflict, by field manager. Argo CD and Flux force their applies. */
 const applyCommands = { helm: 'helm upgrade', [kubectlManager]: 'kubectl apply --server-side' }
-const maxListedFields = 3
+const readConcurrency = 8
+const lastAppliedWarning =
+  'This change removes the last-applied-configuration annotation. The next kubectl apply will not delete fields that were removed from the manifest.'
 
-/** Returns warnings about how a write affects the next kubectl, Helm, Argo CD or Flux run. */
-export function getToolWarnings(planned: PlannedStep): readonly string[] {
-  const { request, live, result, scaleTarget } = planned
+interface ToolContext {
+  readonly managers: ManagerReader
+  readonly getSchema: SchemaLookup
+  /** The managers that the plan itself changes, by UID. */
+  readonly plannedManagers: ReadonlyMap<unknown, KubeObject>
+}
+
+/** Says what the next run of kubectl, Helm, Argo CD or Flux does with each write. */
+export async function getToolWarnings(
+  api: ApiClient,
+  steps: readonly PlannedStep[],
+  signal: AbortSignal,
+): Promise<readonly Consequence[]> {
+  const deliveries = steps.flatMap(
+    planned => (deliveryKindOf(planned.live) && toObjectChange(planned)?.after) ?? [],
+  )
+  const context: ToolContext = {
+    managers: new ManagerReader(api, signal),
+    getSchema: createSchemaLookup(api),
+    plannedManagers: new Map(deliveries.map(object => [object.metadata.uid ?? '', object])),
+  }
+  const effects = new Map(
+    await mapConcurrent(
+      steps,
+      readConcurrency,
+      async planned => [planned, await getEffects(planned, context)] as const,
+    ),
+  )
+  return groupEffects(steps, planned => effects.get(planned) ?? [])
+}
+
+async function getEffects(planned: PlannedStep, context: ToolContext): Promise<readonly Effect[]> {
+  const { request, step, live, result, scaleTarget } = planned
   const object = parseRequestPath(request)?.subresource === '' ? live : scaleTarget
   if (object === null || request.method === 'GET' || request.isOwnershipRestored || request.isRewrite)
     return []
-  const managingTool = managedBy(object)
+  if (step.isUnchanged || step.problem !== undefined || planned.prediction?.type === 'rejected') return []
+  const owner = managedBy(object)
+  const conflicts = getConflictWarnings(planned, object)
+  // An upgrade that fails reverts nothing.
+  const blocksHelm = owner?.kind === 'release' && conflicts.length > 0
   const removesLastApplied =
     live !== null && result !== null && parseLastApplied(live) !== null && parseLastApplied(result) === null
-  const conflicts = getConflictWarnings(planned, object)
-  return [
-    ...(managingTool === null
-      ? conflicts
-      : getManagedByWarnings(managingTool, request.method === 'DELETE', conflicts)),
-    ...(removesLastApplied
-      ? [
-          'This change removes the last-applied-configuration annotation. The next kubectl apply will not delete fields that were removed from the manifest.',
-        ]
-      : []),
-  ]
+  const warnings = [
+    ...conflicts.map(text => (blocksHelm ? `Managed by Helm release ${owner.name}. ${text}` : text)),
+    ...(removesLastApplied ? [lastAppliedWarning] : []),
+  ].map((text): Effect => ({ severity: 'warning', text }))
+  if (owner === null || blocksHelm || isToolWrite(String(request.query?.fieldManager), owner)) return warnings
+  return [...(await getRevertEffects(planned, object, context)), ...warnings]
 }
 
-export function getManagedByWarnings(
-  { tool, kind, name }: ManagedBy,
-  isDeletion: boolean,
-  conflicts: readonly string[],
-): readonly string[] {
-  const managingTool = name === '' ? tool : `${tool} ${kind} ${name}`
-  const nextRun = { Helm: 'helm upgrade', 'Argo CD': 'sync', Flux: 'reconciliation' }[tool]
-  if (isDeletion) return [`Managed by ${managingTool}. The next ${nextRun} may recreate the object.`]
-  if (tool === 'Helm' && conflicts.length > 0)
-    return conflicts.map(conflict => `Managed by ${managingTool}. ${conflict}`)
-  return [`Managed by ${managingTool}. The next ${nextRun} may revert this change.`, ...conflicts]
+async function getRevertEffects(
+  planned: PlannedStep,
+  before: KubeObject,
+  { managers, getSchema, plannedManagers }: ToolContext,
+): Promise<readonly Effect[]> {
+  const found = await managers.find(before)
+  if (found === null) return []
+  const manager = { ...found, object: plannedManagers.get(found.object?.metadata.uid) ?? found.object }
+  const change = toObjectChange(planned)
+  const fieldManager = String(planned.request.query?.fieldManager)
+  const schema = getMergeSchema(change?.after ? await getSchema(before) : null)
+  const revert: Revert | null =
+    change === null
+      ? { outcome: 'unknown', reason: 'noPreview', fields: [], keptFields: [] }
+      : predictRevert(
+          { before, after: change.after, fieldManager, schema, isScale: planned.scaleTarget !== null },
+          manager,
+        )
+  if (revert === null) return []
+  return [
+    {
+      severity: revert.outcome === 'stays' ? 'info' : 'warning',
+      text: describeRevert(revert, manager),
+      revert: revert.outcome,
+    },
+  ]
 }
 
 function getConflictWarnings(
@@ -61,7 +122,6 @@ function getConflictWarnings(
     }
     const fields = appliedFields.filter(willChangeManager).map(formatPath)
     if (fields.length === 0) return []
-    const more = fields.length > maxListedFields ? ` and ${fields.length - maxListedFields} more` : ''
-    return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxListedFields).join(', ')}${more}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`
+    return `The next ${command} will fail with a conflict if it sets a different value for ${formatFields(fields)}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`
   })
 }
