@@ -3,6 +3,7 @@
 import type { FixOperation } from '#shared/admission/findings/types.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
+import { type Commit, formatSources } from '#shared/gitops/index.ts'
 import type { Advice, ClusterProblem, Fix } from '#shared/ipc/index.ts'
 import { objectReference } from './objectReference.ts'
 import type { OpenedSource } from './session.ts'
@@ -48,9 +49,17 @@ export function adviceToJson(api: OpenedSource['api'], advice: Advice | undefine
 
 function fixToJson(
   api: OpenedSource['api'],
-  { title, command, outcome, note, weakens, action }: Fix,
+  { title, command, outcome, note, weakens, action, commit }: Fix,
 ): object {
-  const fields = { title, command, patches: [], outcome, note, weakens }
+  const fields = {
+    title,
+    ...(commit && { commit: withoutCredentials(commit) }),
+    command,
+    patches: [],
+    outcome,
+    note,
+    weakens,
+  }
   if (action.type === 'create') return { ...fields, needsInput: action.needsInput, manifest: action.manifest }
   const { kind, ref } = action
   const object = objectReference(api, { kind, namespace: ref.namespace, name: ref.name, ref })
@@ -67,11 +76,45 @@ function fixToJson(
 
 /** A rollback can restore literal variables and arguments. JSON output reaches CI logs and MCP clients. */
 function mayContainCredentials(operations: readonly FixOperation[]): boolean {
-  const text = JSON.stringify(operations.map(({ path, value }) => [path, value]))
+  return looksLikeCredentials(JSON.stringify(operations.map(({ path, value }) => [path, value])))
+}
+
+function looksLikeCredentials(text: string): boolean {
   return (
     /["/](value|args|command|annotations)["/]/.test(text) &&
     credentialPattern.test(text.replace(/secret(Ref|Name)|\w+KeyRef|["/](key|secret)["/]|topologyKey/g, ''))
   )
+}
+
+function withoutCredentials(commit: Commit): Commit {
+  // Quotes the YAML keys, so that they look like those of a JSON patch.
+  if (commit.format === 'manifest' || !looksLikeCredentials(commit.text.replace(/(\w+):(?=\s)/g, '"$1"')))
+    return commit
+  return {
+    ...commit,
+    text: '',
+    instruction: 'The patch may contain credentials. Open the fix in the Gatehouse window to see it.',
+  }
+}
+
+function formatCommit(
+  { manager, sources, instruction, text, notes }: Commit,
+  command: string,
+): readonly string[] {
+  return [
+    sources.length === 0
+      ? `Managed by ${manager}.`
+      : `Managed by ${manager}. Commit to ${formatSources(sources)}.`,
+    ...notes,
+    instruction,
+    ...(text === ''
+      ? []
+      : text
+          .trimEnd()
+          .split('\n')
+          .map(line => `  ${line}`)),
+    ...(command === '' ? [] : ['Or change only the cluster:', command]),
+  ]
 }
 
 export function formatAdvice({ fixes, change, differences }: Advice): readonly string[] {
@@ -80,9 +123,12 @@ export function formatAdvice({ fixes, change, differences }: Advice): readonly s
       ? []
       : [`Changed at ${new Date(change.time).toISOString().replace('.000', '')}: ${change.text}`]),
     ...differences,
-    ...fixes.flatMap(({ title, command, note, weakens, action }, index) => [
+    ...fixes.flatMap(({ title, command, note, weakens, action, commit }, index) => [
       `${index === 0 ? 'Fix' : 'Or'}${weakens ? ' (weakens protection)' : ''}: ${title}`,
-      ...[action.type === 'edit' ? '' : note || 'The forecast shows that this ends the problem.', command]
+      ...[
+        action.type === 'edit' ? '' : note || 'The forecast shows that this ends the problem.',
+        ...(commit ? formatCommit(withoutCredentials(commit), command) : [command]),
+      ]
         .filter(Boolean)
         .map(line => `  ${line}`),
     ]),

@@ -27,7 +27,7 @@ test('saves an exception from a snapshot, and warns that the snapshot may be out
     const change = { type: 'exempt', scope: 'workload', object, reason: 'Ticket 42' } as const
     const request = { context: api.context, policy: nativeCase.policy, change }
     const { signal } = new AbortController()
-    expect(await engine.handlers['rollout.check'](request, signal)).toEqual([
+    expect((await engine.handlers['rollout.check'](request, signal)).warnings).toEqual([
       expect.stringContaining('lifts the whole policy'),
       expect.stringContaining('snapshot'),
     ])

@@ -1,4 +1,6 @@
 /** What Flux, Argo CD and Helm do with a change in the cluster, and how to make it in their source instead. */
+
+export { type Commit, createCommit, mergeCommits, undoesManualEdit } from './commit.ts'
 export { describeRevert, formatFields } from './describeRevert.ts'
-export { containsValues, isInInventory, type Manager } from './manager.ts'
+export { containsValues, formatSources, isInInventory, type Manager } from './manager.ts'
 export { isToolWrite, predictRevert, type Revert } from './predictRevert.ts'

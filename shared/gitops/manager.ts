@@ -88,3 +88,10 @@ export function isInInventory(manager: Manager, object: KubeObject): boolean | n
   const ids = [id, id.replaceAll(':', '__')]
   return entries.length === 0 ? null : entries.some(entry => ids.includes(textAt(entry, 'id')))
 }
+
+export function isSuspended({ object }: Manager): boolean {
+  return (
+    at(object, 'spec', 'suspend') === true ||
+    textAt(object, 'metadata', 'annotations', 'argocd.argoproj.io/skip-reconcile') === 'true'
+  )
+}

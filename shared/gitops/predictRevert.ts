@@ -3,7 +3,6 @@
 import { type MergeSchema, valueAt } from '#shared/diff/index.ts'
 import { getAutomatedSync, toolFieldManagers } from '#shared/kinds/index.ts'
 import {
-  at,
   type FieldPath,
   findCondition,
   formatPath,
@@ -13,7 +12,7 @@ import {
 } from '#shared/kube/index.ts'
 import { createOriginLookup, listChangedFields } from './fields.ts'
 import { createIgnoreLookup } from './ignoreRules.ts'
-import { isInInventory, type Manager } from './manager.ts'
+import { isInInventory, isSuspended, type Manager } from './manager.ts'
 
 export interface ManagedChange {
   /** With its `managedFields`. */
@@ -163,13 +162,6 @@ function getRevertTime(object: KubeObject, manager: Manager): RevertTime {
   if (isSuspended(manager)) return 'resumed'
   if (isFailing(manager)) return 'recovered'
   return kind === 'Application' ? 'promptly' : 'interval'
-}
-
-export function isSuspended({ object }: Manager): boolean {
-  return (
-    at(object, 'spec', 'suspend') === true ||
-    textAt(object, 'metadata', 'annotations', 'argocd.argoproj.io/skip-reconcile') === 'true'
-  )
 }
 
 function isFailing({ kind, object }: Manager): boolean {

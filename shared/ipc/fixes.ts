@@ -1,4 +1,5 @@
 import type { FixOperation } from '#shared/admission/findings/types.ts'
+import type { Commit } from '#shared/gitops/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { method } from './define.ts'
@@ -27,6 +28,8 @@ export interface Fix {
   /** What the fix changes, such as `Set selector app of Service web to web`. */
   readonly title: string
   readonly action: FixAction
+  /** Set if the fix belongs in the source of Flux or Argo CD. It then comes before `action`. */
+  readonly commit: Commit | null
   /** The equivalent kubectl command. Empty if there is none. */
   readonly command: string
   /** `resolves` only if a complete forecast shows that the problem ends and nothing else breaks. */
@@ -86,4 +89,20 @@ export type AdviceSubject = z.infer<typeof adviceSubjectSchema>
 export const fixes = {
   /** The fixes and the preceding change of a problem or risk. Sends no write and no dry run. */
   'fixes.advise': method<Advice>()(z.strictObject({ context: contextId, problem: adviceSubjectSchema })),
+  /** What to commit instead of sending a JSON patch. Null if the patch belongs in the cluster. */
+  'fixes.commit': method<Commit | null>()(
+    z.strictObject({
+      context: contextId,
+      ref: objectRef,
+      operations: z.array(z.unknown()).max(10_000).readonly(),
+    }),
+  ),
+  /** Saves the text of a commit as a new file. */
+  'fixes.saveCommit': method<{ readonly path: string }>()(
+    z.strictObject({
+      folder: z.string().min(1).max(4096),
+      name: z.enum(['patch.yaml', 'manifest.yaml']),
+      text: z.string().max(8_000_000),
+    }),
+  ),
 }

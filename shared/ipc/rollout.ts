@@ -1,3 +1,4 @@
+import type { Commit } from '#shared/gitops/index.ts'
 import type { CoverageState } from '#shared/policy/catalog/types.ts'
 import { hasRollout } from '#shared/policy/rollout/types.ts'
 import { method } from './define.ts'
@@ -44,12 +45,22 @@ export interface NamespaceReadiness {
 
 export type Readiness = Readonly<{ namespaces: readonly NamespaceReadiness[]; gaps: readonly string[] }>
 
+export interface RolloutCommits {
+  readonly commits: readonly Commit[]
+  /** The changed objects that the commits do not cover. */
+  readonly omitted: readonly string[]
+}
+
 /** Enforce and Add exception. Each method throws an AppError if the policy cannot be read or changed that way. */
 export const rollout = {
   /** Audits what enforcing the policy everywhere would deny, for each namespace that it applies to. */
   'rollout.readiness': method<Readiness>()(targetSchema),
   /** Returns warnings about the change, without a dry run. An exception's reason can still be empty. */
-  'rollout.check': method<readonly string[]>()(requestSchema),
+  'rollout.check': method<{ readonly warnings: readonly string[]; readonly hasCommits: boolean }>()(
+    requestSchema,
+  ),
+  /** What to commit if Flux or Argo CD manages the objects. */
+  'rollout.commits': method<RolloutCommits>()(requestSchema),
   'rollout.plan': method<Plan>()(requestSchema),
   /** Saves the changed objects as YAML in a local folder. */
   'rollout.save': method<{ readonly path: string }>()(requestSchema.extend({ folder: z.string().max(4096) })),

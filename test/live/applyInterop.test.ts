@@ -1,4 +1,5 @@
 /** Alternates writes from Gatehouse, kubectl and Helm on the same objects. */
+
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
@@ -15,6 +16,7 @@ import { builtCli, isolatedEnv } from '../support/cli.ts'
 import { TestCa } from '../support/session/index.ts'
 import { findTool } from '../support/tools.ts'
 import { warmCli } from '../support/warmCli.ts'
+import { testManagedObjects } from './gitops/reviews.ts'
 import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const runCli = warmCli()
@@ -327,6 +329,8 @@ it.each([
   for (const plan of [await planEdit(ref, 'a: one', 'a: two'), await planOperation(ref, deletion)])
     expect(/Managed by (.*?)\./.exec(warningsOf(plan))?.[1]).toBe(owner)
 })
+
+describe('with Flux and Argo CD', () => testManagedObjects(() => ({ cluster, app, runCli })))
 
 describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
   async function helmUpgrade({ name }: ObjectRef, template: string) {

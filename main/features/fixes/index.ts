@@ -3,12 +3,14 @@
 import { type ApiClient, Semaphore } from '#main/cluster/api/index.ts'
 import { checkFix, type FixForecast, type ForecastDependencies } from '#main/cluster/forecast/index.ts'
 import { readModel } from '#main/cluster/model/index.ts'
+import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import type { CommandTarget } from '#shared/commands/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Advice, AdviceSubject, Fix, ForecastStatus, HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { formatFixCommand, toAction } from './actions.ts'
+import { createCommitLookup, findPatchCommit } from './commits.ts'
 import { examineProblem } from './rules/examine.ts'
 import type { Proposal } from './rules/proposal.ts'
 
@@ -38,6 +40,11 @@ export function createFixHandlers(deps: FixDependencies): HandlersOf<'fixes'> {
       )
       return advise(deps, api, problem, signal).finally(release)
     },
+    'fixes.commit': ({ context, ref, operations }, signal) =>
+      findPatchCommit(deps.contexts.get(context), ref, operations, signal),
+    'fixes.saveCommit': async ({ folder, name, text }) => ({
+      path: await writeNewFile({ folder, name, content: text, description: 'The change' }),
+    }),
   }
 }
 
@@ -53,7 +60,8 @@ async function advise(
     examineProblem(model, problem, now),
   )
   if (!status.complete) throw appError('unreachable', 'Timed out while reading the objects of this problem.')
-  const { proposals, ...evidence } = value
+  const { proposals, objects, ...evidence } = value
+  const findCommit = createCommitLookup(api, objects, signal)
   const check = async (proposal: Proposal): Promise<readonly Fix[]> => {
     const { label, title, change, weakens = false } = proposal
     const action = toAction(api, proposal)
@@ -63,7 +71,7 @@ async function advise(
       : judge(proposal, await checkFix(deps, { context, problem, change }, signal))
     if (verdict === null) return []
     const command = formatFixCommand(action, deps.getCommandTarget(context))
-    return [{ label, title, action, command, weakens, ...verdict }]
+    return [{ label, title, action, commit: await findCommit(change), command, weakens, ...verdict }]
   }
   // Forecasts that run at the same time share their watches.
   const fixes = (await Promise.all(proposals.map(check))).flat()

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from 'react'
+import { CommitDialog } from '#renderer/components/panels/CommitDialog.tsx'
 import { getWriteDisabledReason } from '#renderer/components/panels/writeAccess.ts'
 import {
   announceError,
@@ -10,10 +11,11 @@ import {
   useAction,
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
+import type { Commit } from '#shared/gitops/index.ts'
 import type { Fix } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { getCautions } from './advice.ts'
-import { describeMissingPermission, startFix } from './fixActions.ts'
+import { describeMissingPermission, findCommit, startFix } from './fixActions.ts'
 import styles from './ProblemRow.module.css'
 
 interface FixButtonProps {
@@ -22,23 +24,41 @@ interface FixButtonProps {
   readonly isPrimary?: boolean
 }
 
-/** Opens the review of a fix. A user who cannot apply the fix gets it to copy. */
+/** Opens the patch to commit, or else the review of a fix. A user who cannot apply the fix gets it to copy. */
 export function FixButton({ context, fix, isPrimary }: FixButtonProps): ReactNode {
   const { run, isBusy } = useAction(announceError)
   const [copyReason, setCopyReason] = useState<string | null>(null)
   const entry = useContextEntry(context)
   const discovery = useDiscovery(context)
-  const start = async (): Promise<void> => {
+  const [commit, setCommit] = useState<Commit | null>(null)
+  const apply = async (): Promise<void> => {
+    setCommit(null)
     const reason =
       getWriteDisabledReason(entry) ?? (await describeMissingPermission(context, fix.action, discovery))
     setCopyReason(reason)
     if (reason === null) await startFix(context, fix.action, getCautions(fix))
+  }
+  const start = async (): Promise<void> => {
+    const found = fix.commit === undefined ? await findCommit(context, fix.action) : fix.commit
+    if (found === null) await apply()
+    else setCommit(found)
   }
   return (
     <>
       <Button variant={isPrimary ? 'primary' : 'plain'} isPending={isBusy} onPress={() => void run(start)}>
         {isBusy ? 'Checking…' : `${fix.label}…`}
       </Button>
+      {commit !== null && (
+        <CommitDialog
+          title={fix.label}
+          commits={[commit]}
+          onApply={() => void run(apply)}
+          onClose={() => setCommit(null)}
+        >
+          <p className="card-title break-anywhere">{fix.title}</p>
+          <Consequences consequences={getCautions(fix)} />
+        </CommitDialog>
+      )}
       {copyReason !== null && (
         <CopyDialog fix={fix} reason={copyReason} onClose={() => setCopyReason(null)} />
       )}

@@ -1,6 +1,7 @@
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import { openEditor, openReview } from '#renderer/components/panels/review.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
+import type { Commit } from '#shared/gitops/index.ts'
 import type { Consequence, Discovery, FixAction } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, parseApiVersion, textAt, toRef } from '#shared/kube/index.ts'
 
@@ -41,6 +42,13 @@ export async function startFix(
     await engine.call('writes.plan', { context, text, draft: null, method, leave: [], ...options }),
     cautions,
   )
+}
+
+/** For the fix of a finding, which is computed without reading the object's manager. */
+export async function findCommit(context: ContextId, action: FixAction): Promise<Commit | null> {
+  return action.type === 'patch'
+    ? engine.call('fixes.commit', { context, ref: action.ref, operations: action.operations })
+    : null
 }
 
 /** Names the permission that a fix needs and the user lacks. Null unless the API server denied it. */

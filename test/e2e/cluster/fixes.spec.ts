@@ -1,4 +1,5 @@
 /** From a problem on Overview to its reviewed fix, on a real API server. */
+import { mkdir, readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
@@ -186,4 +187,50 @@ spec:
     .click()
   await sendReview(page)
   await expect.poll(getPods).toContain('Running')
+})
+
+test('leads with a patch to commit if Flux manages the object', async ({ page, open }, testInfo) => {
+  await cluster.apply(await readFile('test/cases/gitops/live/crds.yaml', 'utf8'))
+  await cluster.kubectl(['wait', 'crd', '--all', '--for=condition=Established'])
+  const input = `
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {name: config, namespace: default}
+spec: {url: 'https://git.invalid/config', ref: {branch: main}}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: apps, namespace: default}
+spec: {interval: 10m, path: ./apps/prod, sourceRef: {kind: GitRepository, name: config}}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: storefront
+  namespace: default
+  labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: default}
+spec: {selector: {app: storefrontx}}`
+  await cluster.kubectl(['apply', '--server-side', '--field-manager=kustomize-controller', '-f', '-'], {
+    input,
+  })
+  await open({ kubeconfig: cluster.userKubeconfig('admin') })
+  await openContext(page)
+  await fixButton(outage(page)).press('Enter')
+  const dialog = page.getByRole('dialog', { name: 'Fix selector' })
+  await expect(dialog).toContainText('Commit to ./apps/prod in https://git.invalid/config (main)')
+  await expectAccessibleInBothThemes(page)
+  await page.keyboard.press('Enter')
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/app: storefront\n/)
+
+  await dialog.getByRole('button', { name: 'Save patch…' }).click()
+  const save = page.getByRole('dialog', { name: 'Save the patch' })
+  await mkdir(testInfo.outputDir, { recursive: true })
+  await save.getByRole('combobox').or(save.getByRole('textbox')).fill(testInfo.outputDir)
+  await save.getByRole('button', { name: 'Save', exact: true }).click()
+  await expect(save).toContainText('patch.yaml')
+  expect(await readFile(testInfo.outputPath('patch.yaml'), 'utf8')).toContain('PatchTransformer')
+  await save.getByRole('button', { name: /^(Close|Done)$/ }).click()
+
+  await dialog.getByRole('button', { name: 'Apply to cluster…' }).click()
+  await expect(page.getByText(/will be reverted within about 10m/)).toBeInViewport()
 })

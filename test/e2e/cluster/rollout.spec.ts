@@ -96,6 +96,20 @@ test('enforces a policy and exempts a workload, each with a command and a form',
     expect(await isDenied('ro-a', 'web-api')).toBe(true)
   })
 
+  await test.step('leads with a patch to commit if Flux manages the policy', async () => {
+    const label = ['label', 'validatingadmissionpolicy', 'no-legacy']
+    await cluster.kubectl([...label, 'kustomize.toolkit.fluxcd.io/name=policies'])
+    await goTo(page, tracePath(JSON.stringify(deployment('ro-a', 'new'))))
+    await page.getByRole('button', { name: 'Add exception…' }).click()
+    await page.getByRole('textbox', { name: 'Reason' }).fill('Ticket 7')
+    await page.getByRole('button', { name: 'Show patch…' }).click()
+    const dialog = page.getByRole('dialog', { name: 'Patch to commit' })
+    await expect(dialog).toContainText(/repository is unknown.*PatchTransformer.*Ticket 7/s)
+    await dialog.getByRole('button', { name: 'Close' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click()
+    await cluster.kubectl([...label, 'kustomize.toolkit.fluxcd.io/name-'])
+  })
+
   await test.step('saves the exception for a denied trace as YAML', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'gatehouse-rollout-'))
     await goTo(page, tracePath(JSON.stringify(deployment('ro-a', 'new'))))

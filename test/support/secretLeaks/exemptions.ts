@@ -14,6 +14,7 @@ export const exemptOutputs: Readonly<Record<string, readonly (keyof Contract)[]>
     'writes.saveFile',
     'operations.saveBackup',
     'rollout.save',
+    'fixes.saveCommit',
   ],
   'relays what a container prints or stores': [
     'logs.follow',

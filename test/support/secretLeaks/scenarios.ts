@@ -64,6 +64,11 @@ async function readObjects({ app, context }: Setup): Promise<void> {
     context,
     problem: { ...scope, id: 'key', code: 'key', detail: '', since: 0, finding: '', blocksRequests: false },
   })
+  await app.call('fixes.commit', {
+    context,
+    ref: secret,
+    operations: [{ op: 'copy', from: '/data', path: '/copy' }],
+  })
   await app.call('overview.tlsSecrets', { context })
   await app.read('search.objects', { context, text: name, limit: 50, namespaces: [], kind: null })
 }
@@ -172,6 +177,7 @@ async function enforce({ app, context }: Setup): Promise<void> {
   const change = { type: 'setAction', action: 'Deny' } as const
   await app.call('rollout.readiness', target)
   await app.call('rollout.check', { ...target, change })
+  await app.call('rollout.commits', { ...target, change })
   await app.call('rollout.plan', { ...target, change })
 }
 

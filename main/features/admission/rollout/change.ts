@@ -14,15 +14,36 @@ import { BatchDeadline } from '../audit/batchDeadline.ts'
 
 /** Narrowing an exception blocks the main process, and CEL's cost budget limits only one binding and parameter. */
 const exemptTimeoutMs = 5000
+const policyGroupPattern = /(admissionregistration\.k8s\.io|kyverno\.io|gatekeeper\.sh)$/
 
-export type TitledChange = RolloutChange & { readonly title: string }
+export type TitledChange = RolloutChange & {
+  readonly title: string
+  /** A new object is committed to the source of the first of these that has one. */
+  readonly related: readonly KubeObject[]
+}
 
 export function buildChange(request: RolloutRequest, cluster: ClusterState): TitledChange {
   const rollout = createRollout(request.policy, cluster)
   const result = buildRequested(request, rollout, cluster)
   for (const { before, after } of result.changes)
     if (before === null && after !== null) assertNameUnused(after, cluster)
-  return { ...result, warnings: [...result.warnings, ...rollout.getWarnings(result.changes)] }
+  const related = result.changes.some(({ before }) => before === null)
+    ? [...findPolicy(request, cluster), ...result.related]
+    : []
+  return { ...result, related, warnings: [...result.warnings, ...rollout.getWarnings(result.changes)] }
+}
+
+function findPolicy(
+  { policy: { kind, namespace, name } }: RolloutRequest,
+  source: EngineObjects,
+): readonly KubeObject[] {
+  return source.servedApis.resources
+    .filter(info => info.kind === kind && policyGroupPattern.test(info.group))
+    .slice(0, 1)
+    .flatMap(info => {
+      const lookup = findObject(source, info, namespace, name)
+      return lookup.state === 'found' ? lookup.object : []
+    })
 }
 
 /** A saved file would overwrite the other object, and the exceptions for a copy would apply to it. */
@@ -47,11 +68,11 @@ function buildRequested(
       change.action === 'Deny'
         ? enforce(policy, cluster, null)
         : { changes: rollout.setAction('Warn'), warnings: [] }
-    return { ...result, title: `Set ${name} to ${change.action}` }
+    return { ...result, related: [], title: `Set ${name} to ${change.action}` }
   }
   if (change.type === 'denyIn') {
     const title = `Enforce ${name} in ${pluralize(change.namespaces.length, 'namespace')}`
-    return { ...enforce(policy, cluster, change.namespaces), title }
+    return { ...enforce(policy, cluster, change.namespaces), related: [], title }
   }
   const exemption = toExemption(change, cluster)
   const deadline = new BatchDeadline(exemptTimeoutMs)
@@ -60,7 +81,11 @@ function buildRequested(
   const result = rollout.exempt({ ...exemption, limits })
   // An interrupted validation counts as failed, so the exception would lift it.
   deadline.throwIfExpired()
-  return { ...result, title: `Exempt ${describeExemption(exemption)} from ${name}` }
+  return {
+    ...result,
+    related: [exemption.workload],
+    title: `Exempt ${describeExemption(exemption)} from ${name}`,
+  }
 }
 
 /** Follows the controllers of Pods, ReplicaSets and Jobs, as the Violations table does. */

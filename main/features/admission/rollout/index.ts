@@ -1,22 +1,19 @@
 /** Enforce and Add exception. `shared/policy/rollout` builds the change, which becomes a plan or a YAML file. */
 
 import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
-import { ManagerReader } from '#main/features/writes/gitops/managers.ts'
 import { appFieldManager, formatObjectName } from '#main/features/writes/plan/request.ts'
-import { createSchemaLookup } from '#main/features/writes/plan/schemas.ts'
 import { buildUpdate } from '#main/features/writes/plan/update.ts'
 import { toPortableManifest } from '#main/features/writes/text/portable.ts'
 import type { PlannedRequest, Writes } from '#main/features/writes/types.ts'
-import { getMergeSchema } from '#main/features/writes/work/jobs.ts'
 import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { printYaml, unknownSchema } from '#shared/diff/index.ts'
 import { appError } from '#shared/errors/index.ts'
-import { describeRevert, predictRevert } from '#shared/gitops/index.ts'
 import type { HandlersOf, RolloutRequest } from '#shared/ipc/index.ts'
 import { identityOf, type KubeObject, parseApiVersion, withoutManagedFields } from '#shared/kube/index.ts'
 import type { ObjectChange } from '#shared/overlay/index.ts'
 import type { AuditDependencies } from '../audit/handlers.ts'
 import { buildChange, type TitledChange } from './change.ts'
+import { checkManagers } from './gitops.ts'
 import { readLoaded } from './read.ts'
 import { checkReadiness } from './readiness.ts'
 
@@ -29,12 +26,18 @@ export function createRolloutHandlers(deps: AuditDependencies, writes: Writes): 
   return {
     'rollout.readiness': (target, signal) => checkReadiness(deps, target, signal),
     'rollout.check': async (request, signal) => {
-      const { changes, warnings } = await build(request, signal)
+      const change = await build(request, signal)
       const snapshotWarning =
         deps.isSnapshot(request.context) &&
         'A snapshot may be incomplete or outdated. Save the change, and compare it with the cluster.'
-      const reverts = await getRevertWarnings(deps.contexts.get(request.context), changes, signal)
-      return [...warnings, ...reverts, snapshotWarning].flatMap(text => text || [])
+      const { reverts, commits } = await checkManagers(deps.contexts.get(request.context), change, signal)
+      const warnings = [...change.warnings, ...reverts, snapshotWarning].flatMap(text => text || [])
+      return { warnings, hasCommits: commits.length > 0 }
+    },
+    'rollout.commits': async (request, signal) => {
+      const change = await build(requireReason(request), signal)
+      const { commits, omitted } = await checkManagers(deps.contexts.get(request.context), change, signal)
+      return { commits, omitted }
     },
     'rollout.plan': async (request, signal) => {
       const { title, changes, warnings } = await build(requireReason(request), signal)
@@ -60,24 +63,6 @@ function requireReason(request: RolloutRequest): RolloutRequest {
 }
 
 const labelOf = (object: KubeObject): string => formatObjectName(object.kind, identityOf(object))
-
-/** The review adds the same warnings itself, but an export has no review. */
-async function getRevertWarnings(
-  api: ApiClient,
-  changes: readonly ObjectChange[],
-  signal: AbortSignal,
-): Promise<ReadonlySet<string>> {
-  const [managers, getSchema] = [new ManagerReader(api, signal), createSchemaLookup(api)]
-  const warnings = new Set<string>()
-  for (const { before, after } of changes) {
-    const manager = before && (await managers.find(before))
-    if (before === null || manager === null) continue
-    const schema = getMergeSchema(await getSchema(before))
-    const revert = predictRevert({ before, after, schema, fieldManager: appFieldManager }, manager)
-    if (revert !== null) warnings.add(`${before.kind}: ${describeRevert(revert, manager)}`)
-  }
-  return warnings
-}
 
 /** A deletion becomes a comment, because a manifest cannot express it. */
 function toYaml({ before, after }: ObjectChange): string {

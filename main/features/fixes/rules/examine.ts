@@ -20,6 +20,7 @@ import { proposePodDeletion, proposeUnblocking } from './unblocking.ts'
 interface Examination extends Omit<Advice, 'fixes'> {
   /** The most direct first. */
   readonly proposals: readonly Proposal[]
+  readonly objects: readonly KubeObject[]
 }
 
 const minuteMs = 60_000
@@ -83,6 +84,7 @@ export function examineProblem(model: ClusterModel, problem: AdviceSubject, now:
       .slice(0, maxProposals)
       .sort((a, b) => rankOf(a) - rankOf(b))
       .map(withOwnerCaveat),
+    objects,
     change,
     differences: regressions.filter(({ isSuspect }) => isSuspect).map(describeRegression),
   }
