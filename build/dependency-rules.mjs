@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path'
  */
 const layers = {
   main: ['platform', 'cluster offline', 'features', 'engine', 'hosts', 'cli'],
-  'main/platform': ['files', 'settings workers'],
+  'main/platform': ['files programs', 'settings workers'],
   'main/cluster': [
     'kubeconfig',
     'session',
@@ -19,7 +19,7 @@ const layers = {
     'diagnosis',
     'forecast',
   ],
-  'main/offline': ['simulator', 'sample', 'snapshot'],
+  'main/offline': ['simulator', 'repository sample', 'snapshot'],
   'main/features': ['writes'],
   'main/features/resources': [],
   renderer: ['platform', 'routing', 'components', 'features', 'shell'],

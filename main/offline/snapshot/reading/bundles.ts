@@ -1,7 +1,7 @@
+import type { BuiltInKinds, KnownKind } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PartialLists } from '#shared/ipc/index.ts'
 import { type Fields, stringOf, textAt } from '#shared/kube/index.ts'
-import type { BuiltInKinds, KnownKind } from './kinds.ts'
 import { type LayoutFile, parseLayoutPath, toPosixPath } from './layouts.ts'
 
 interface CollectedKind extends Pick<KnownKind, 'group' | 'kind'> {

@@ -1,10 +1,10 @@
+import type { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import type { ExtraKinds } from '#main/offline/simulator/catalog/inferred.ts'
 import { PackedObject, SnapshotStore, type StoredResource } from '#main/offline/simulator/store/index.ts'
 import { type KubeObject, kindError, parseJsonExact, textAt } from '#shared/kube/index.ts'
 import { convertToV1 } from './conversion.ts'
 import { type CrdKind, parseCrdKind } from './crdKind.ts'
 import { getExtraKinds, type KindMapping, resolveKindMapping } from './kindMapping.ts'
-import type { BuiltInKinds } from './kinds.ts'
 import {
   type CollectedObject,
   compareRecency,

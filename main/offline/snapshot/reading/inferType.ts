@@ -1,5 +1,5 @@
+import type { BuiltInKinds, KnownKind } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import { type Fields, fieldsOf, objectsAt, textAt } from '#shared/kube/index.ts'
-import type { BuiltInKinds, KnownKind } from './kinds.ts'
 
 const selfLinkPattern = /^\/apis?\/((?:([^/]+)\/)??v\d\w*)\/(?:namespaces\/[^/]+\/)?([a-z]+)(?:\/[^/]*)?$/
 /** Older versions of these kinds have other fields, so they cannot be read as the current version. */

@@ -1,8 +1,8 @@
+import type { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import type { ExtraKinds, InferredKind } from '#main/offline/simulator/catalog/inferred.ts'
 import type { StoredResource } from '#main/offline/simulator/store/index.ts'
 import { guessResourceName } from '#shared/kube/index.ts'
 import type { CrdKind } from './crdKind.ts'
-import type { BuiltInKinds } from './kinds.ts'
 import type { KindBucket } from './objectCollector.ts'
 
 /** How a kind and version is stored and served. */

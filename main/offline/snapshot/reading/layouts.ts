@@ -1,5 +1,5 @@
 /** Recognizes the files of support bundles and backups by their paths. */
-import type { BuiltInKinds, KnownKind } from './kinds.ts'
+import type { BuiltInKinds, KnownKind } from '#main/offline/simulator/catalog/builtInKinds.ts'
 
 export interface LayoutFile {
   readonly layout: 'troubleshoot' | 'sonobuoy' | 'insights' | 'velero'

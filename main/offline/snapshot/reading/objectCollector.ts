@@ -1,3 +1,4 @@
+import type { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { findKindCaseError } from '#shared/kinds/index.ts'
 import {
@@ -16,7 +17,6 @@ import { listItems } from '#shared/manifest/lists.ts'
 import { notAnObjectMessage } from '#shared/manifest/parse.ts'
 import { Bundles } from './bundles.ts'
 import { withInferredType } from './inferType.ts'
-import type { BuiltInKinds } from './kinds.ts'
 import { isKustomizeConfig } from './kustomization.ts'
 import type { LayoutFile } from './layouts.ts'
 import { normalizeObject } from './normalizeObject.ts'

@@ -1,18 +1,13 @@
 /**
- * Limits opa's memory by monitoring the heap size that the Go runtime prints after each garbage collection.
+ * Limits a Go program's memory by monitoring the heap size that it prints after each garbage collection.
  * OS limits are not portable: macOS ignores rlimits, Windows needs native code, and the child process may be
- * a version manager's shim instead of opa.
+ * a version manager's shim.
  */
-
-/** Parsed input takes about 15 times its JSON size in opa. The rest is headroom for evaluation. */
-export function memoryLimitMb(inputLength: number): number {
-  return Math.min(2000, 100 + Math.floor((40 * inputLength) / 1e6))
-}
 
 /**
  * Configures Go to run the GC only when the heap is just above the limit. GOMEMLIMIT needs headroom for the
  * runtime's own memory, or the GC would run constantly. `gcstoptheworld` makes the GC report a large
- * allocation before opa fills it, since Go cannot interrupt a copy.
+ * allocation before the program fills it, since Go cannot interrupt a copy.
  */
 export function memoryEnv(limitMb: number): Readonly<Record<string, string>> {
   return {

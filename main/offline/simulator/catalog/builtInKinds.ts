@@ -1,5 +1,5 @@
-import { readBuiltInGroups } from '#main/offline/simulator/catalog/catalog.ts'
 import type { GroupVersionKind } from '#shared/kube/index.ts'
+import { readBuiltInGroups } from './catalog.ts'
 
 export interface KnownKind extends GroupVersionKind {
   readonly resource: string

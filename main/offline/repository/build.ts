@@ -1,0 +1,26 @@
+import type { BuildTools } from './buildTools.ts'
+import type { FileTree, SourceFile } from './fileTree.ts'
+import type { BuildError } from './omissions.ts'
+
+/** Records what one deployer's build reads and leaves out, also if the build then fails. */
+export class Build {
+  readonly tools: BuildTools
+  /** In the order in which they take effect. */
+  readonly files = new Set<SourceFile>()
+  /** The objects besides the delivery that decide the result, such as its source. */
+  readonly inputs: unknown[] = []
+  readonly errors: BuildError[] = []
+  readonly assumptions: string[] = []
+  /** The build may use files that the reader cannot identify. */
+  hasUnknownFiles = false
+
+  constructor(tools: BuildTools) {
+    this.tools = tools
+  }
+
+  read(tree: FileTree, path: string): SourceFile {
+    const file = tree.read(path)
+    this.files.add(file)
+    return file
+  }
+}

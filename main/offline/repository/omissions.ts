@@ -1,0 +1,25 @@
+import type { FilePosition } from '#shared/printing/results.ts'
+import type { Omission, OmissionCode } from './types.ts'
+
+/** Stops one build, or a part of it. The other builds continue. */
+export class BuildError extends Error {
+  readonly code: OmissionCode
+  readonly position: FilePosition | undefined
+
+  constructor(code: OmissionCode, message: string, position?: FilePosition) {
+    super(message)
+    this.code = code
+    this.position = position
+  }
+}
+
+/** For example `apps.yaml:3: Kustomization flux-system/apps: MESSAGE`. */
+export function formatOmission({ deployer, message, position }: Omission): string {
+  const location = position === undefined ? '' : `${position.file}:${position.line}: `
+  return `${location}${deployer.delivery === null && location !== '' ? '' : `${deployer.id}: `}${message}`
+}
+
+/** Removes the user information and the query, which can hold credentials. */
+export function formatUrl(url: string): string {
+  return url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/s, '')
+}

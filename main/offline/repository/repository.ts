@@ -1,0 +1,193 @@
+import { realpathSync } from 'node:fs'
+import { posix } from 'node:path'
+import { AppError } from '#shared/errors/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { findRoot, type GitIdentity, readGitIdentity } from './checkout.ts'
+import { type ClusterBuilds, splitClusters } from './clusters.ts'
+import { deploysObjects, listDeliveryPaths } from './delivery.ts'
+import { DiskTree, isInFolder, joinPath, leavesTree, toTreePath } from './fileTree.ts'
+import { BuildError } from './omissions.ts'
+import { findDeliveryFolders, Renderer } from './renderer.ts'
+import { toRendering } from './rendering.ts'
+import { type Scan, scanCheckout } from './scan.ts'
+import type { Checkout } from './sources.ts'
+import type { ClusterAccess, Rendering, RenderOptions } from './types.ts'
+
+export interface OpenOptions {
+  /** Defaults to true. */
+  readonly isRecursive?: boolean | undefined
+  /** The top folder. Nothing outside it is read. */
+  readonly root?: string | undefined
+  /** That of another checkout of the same repository. */
+  readonly identity?: GitIdentity | undefined
+}
+
+/** The `reason` of the error that asks for a cluster. Its `causes` are the names to choose from. */
+export const chooseClusterReason = 'ChooseCluster'
+
+const inputError = (message: string): AppError => new AppError({ kind: 'badConfig', message })
+
+function toRealPath(path: string): string {
+  try {
+    return realpathSync.native(path)
+  } catch {
+    throw inputError(`${path}: No such file or folder. Check the path.`)
+  }
+}
+
+/** Folders of one repository. The constructor and all methods throw AppError for input that cannot be read at all. */
+export class Repository {
+  readonly #checkout: Checkout
+  readonly #scan: Scan
+
+  /** Groups folders by the repository that they are in. */
+  static open(folders: readonly string[], options: OpenOptions = {}): readonly Repository[] {
+    const paths = folders.map(toRealPath)
+    const groups = Map.groupBy(paths, path => options.root ?? findRoot(path) ?? path)
+    return [...groups.values()].map(group => new Repository(group, options))
+  }
+
+  constructor(folders: readonly string[], { isRecursive = true, root, identity }: OpenOptions = {}) {
+    const paths = folders.map(toRealPath)
+    const [first = toRealPath('.')] = paths
+    const top = root === undefined ? findRoot(first) : toRealPath(root)
+    const tree = new DiskTree(top ?? first)
+    const inputs = paths.map(path => toTreePath(tree.root, path))
+    if (inputs.some(leavesTree))
+      throw inputError(`The folders must all be in ${tree.root}. Set --root to a folder that contains them.`)
+    this.#checkout = { tree, inputs, isWhole: top !== null, identity: identity ?? readGitIdentity(tree.root) }
+    try {
+      this.#scan = scanCheckout(this.#checkout, isRecursive)
+    } catch (error) {
+      throw error instanceof BuildError ? inputError(error.message) : error
+    }
+  }
+
+  get root(): string {
+    return this.#checkout.tree.root
+  }
+
+  get identity(): GitIdentity {
+    return this.#checkout.identity
+  }
+
+  /** False for plain manifests that no delivery of the cluster reads. */
+  needsRendering(access?: ClusterAccess): boolean {
+    return this.#scan.needsRendering || this.#findOutsideDeliveries(access).length > 0
+  }
+
+  /** @throws AppError with `chooseClusterReason`, unless exactly one cluster matches `options.cluster` */
+  async render(options: RenderOptions): Promise<Rendering> {
+    const names = this.#listNames(options)
+    if (options.cluster === undefined && names.length > 1) throw chooseClusterError(names, undefined)
+    const clusters: ClusterBuilds[] = []
+    for (const name of names)
+      if (names.length === 1 || isSameCluster(name, options.cluster?.split(':')[0] ?? ''))
+        clusters.push(...(await this.#build(name, options)))
+    const exact = clusters.filter(({ name }) => name === options.cluster)
+    const [chosen, another] =
+      exact.length > 0
+        ? exact
+        : clusters.filter(({ name }) => name === '' || isSameCluster(name, options.cluster ?? name))
+    if (chosen === undefined || another !== undefined)
+      throw chooseClusterError(
+        clusters.length > 0 ? clusters.map(({ name }) => name) : names,
+        another ? undefined : options.cluster,
+      )
+    return toRendering(chosen, this.#checkout.tree, this.#scan)
+  }
+
+  /** Renders each cluster separately. */
+  async renderAll(options: RenderOptions): Promise<readonly Rendering[]> {
+    const clusters: ClusterBuilds[] = []
+    for (const name of this.#listNames(options))
+      if (
+        options.cluster === undefined ||
+        name === '' ||
+        isSameCluster(name, options.cluster.split(':')[0] ?? '')
+      )
+        clusters.push(...(await this.#build(name, options)))
+    return clusters.map(cluster => toRendering(cluster, this.#checkout.tree, this.#scan))
+  }
+
+  /** The clusters that paths name. If the cluster's own deliveries read the folders, they make the choice. */
+  #listNames({ access, cluster }: RenderOptions): readonly string[] {
+    const { entries, needsRendering } = this.#scan
+    const names = new Set(entries.flatMap(entry => (entry.isTarget ? [] : entry.cluster || [])))
+    const isChosen = cluster === undefined && this.#findOutsideDeliveries(access).length > 0
+    return names.size === 0 || isChosen || !needsRendering ? [''] : [...names].sort()
+  }
+
+  /** The cluster's deliveries that read the selected folders, and are not defined in them. */
+  #findOutsideDeliveries(access: ClusterAccess | undefined): readonly KubeObject[] {
+    const { inputs, isWhole } = this.#checkout
+    const defined = new Set(
+      this.#scan.deliveries.map(({ object }) => `${object.kind}/${object.metadata.name}`),
+    )
+    const overlaps = (folder: string): boolean =>
+      inputs.some(input => isInFolder(folder, input) || isInFolder(input, folder))
+    return (access?.objects ?? []).filter(object => {
+      // Any folder has the path ".", so that path counts only at the top of a checkout.
+      const isAnyFolder = !isWhole && listDeliveryPaths(object).every(path => joinPath(path) === '.')
+      return (
+        !isAnyFolder &&
+        !defined.has(`${object.kind}/${object.metadata.name}`) &&
+        findDeliveryFolders(this.#checkout, object).some(overlaps)
+      )
+    })
+  }
+
+  async #build(name: string, options: RenderOptions): Promise<readonly ClusterBuilds[]> {
+    const { entries, needsRendering } = this.#scan
+    const renderer = new Renderer(this.#checkout, options)
+    const clusterOf = (folder: string): string =>
+      entries.find(entry => entry.folder === folder)?.cluster || name
+    const outside = this.#findOutsideDeliveries(options.access).filter(
+      object =>
+        name === '' || findDeliveryFolders(this.#checkout, object).some(folder => clusterOf(folder) === name),
+    )
+    await renderer.addDeliveries(outside)
+    if (name === '' && outside.length > 0 && renderer.results.size === 0)
+      return this.#buildWithoutDeliveries(options)
+    const deliveredCount = renderer.deliveredFiles.size
+    const own = entries.filter(({ cluster }) => cluster === name || !needsRendering)
+    await renderer.addEntries(own.filter(({ isTarget }) => !isTarget))
+    // A cluster's folder that has deliveries decides by itself which other folders the cluster receives.
+    if (name === '' || renderer.deliveredFiles.size === deliveredCount) {
+      const shared = name === '' ? [] : entries.filter(({ cluster, isTarget }) => cluster === '' && !isTarget)
+      await renderer.addEntries(shared)
+      // Deliveries that deploy each other leave no other place to start.
+      if (renderer.results.size === 0) await renderer.addEntries(own.slice(0, 1))
+    }
+    return splitClusters({ name, results: [...renderer.results] })
+  }
+
+  /** For when the cluster's deliveries have these paths in another repository. */
+  async #buildWithoutDeliveries({ access, ...rest }: RenderOptions): Promise<readonly ClusterBuilds[]> {
+    const options = {
+      ...rest,
+      access: access && { ...access, objects: access.objects.filter(object => !deploysObjects(object)) },
+    }
+    const clusters: ClusterBuilds[] = []
+    for (const name of this.#listNames(options)) clusters.push(...(await this.#build(name, options)))
+    return clusters
+  }
+}
+
+/** A cluster can also be given as its folder, such as `clusters/production`, or as the last part of its name. */
+function isSameCluster(name: string, given: string): boolean {
+  return `/${joinPath(given)}`.endsWith(`/${name}`) || name === given || posix.basename(name) === given
+}
+
+function chooseClusterError(names: readonly string[], given: string | undefined): AppError {
+  const problem =
+    given === undefined
+      ? `The repository describes ${names.length} clusters or variants.`
+      : `The repository has no cluster named ${given}.`
+  return new AppError({
+    kind: 'badConfig',
+    reason: chooseClusterReason,
+    message: `${problem} Choose one with --cluster:`,
+    causes: names,
+  })
+}

@@ -1,0 +1,29 @@
+import { fieldsOf, isMapping, type KubeObject, mapValues } from '#shared/kube/index.ts'
+import { digestOf } from './objects.ts'
+import type { BuiltObject } from './types.ts'
+
+export const sopsMarker = 'ENC[AES256_GCM,'
+
+/** Valid for every type of Secret, including those that must hold JSON. */
+const placeholder = '{}'
+
+export const isEncrypted = (object: object): boolean =>
+  isMapping(fieldsOf(object).sops) && 'mac' in fieldsOf(fieldsOf(object).sops)
+
+/** A generator puts a whole encrypted file into one value. */
+const hasEncryptedFile = ({ kind, data }: KubeObject): boolean =>
+  kind === 'Secret' &&
+  Object.values(fieldsOf(data)).some(value => Buffer.from(String(value), 'base64').includes(sopsMarker))
+
+/** Removes the metadata of SOPS, and marks the encrypted values as unknown. */
+export function markEncrypted(built: BuiltObject): BuiltObject {
+  if (!isEncrypted(built.object) && !hasEncryptedFile(built.object)) return built
+  const { sops: _sops, ...object } = built.object
+  const { data, stringData, ...rest } = object
+  const digest = digestOf(object, built.unknown)
+  const message = 'Its values are encrypted with SOPS, so they are unknown.'
+  if (object.kind !== 'Secret' || built.unknown !== undefined || JSON.stringify(rest).includes(sopsMarker))
+    return { ...built, object, unknown: { scope: 'object', message, digest } }
+  const values = mapValues({ ...fieldsOf(data), ...fieldsOf(stringData) }, () => btoa(placeholder))
+  return { ...built, object: { ...rest, data: values }, unknown: { scope: 'secretData', message, digest } }
+}
