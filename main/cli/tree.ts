@@ -93,6 +93,7 @@ function formatTreeJson(
     object: objectReference(api, node.object ?? { kind: node.kind, namespace: '', name: '', ref: null }),
     health: node.health.state ?? 'none',
     reason: healthLabel(node.health),
+    sync: node.sync,
     worstBelow: node.descendantHealth ?? 'none', // The released JSON name for the worst descendant health.
     exists: node.type === 'unknown' ? null : node.type === 'object',
     cause: node.cause && { code: node.cause.code, title: node.cause.title, detail: node.cause.detail },
@@ -135,8 +136,8 @@ function formatNode({ kind, title, object }: MapNode, focusNode: MapNode): strin
   return `${kind}/${title}${namespace === '' || namespace === focusNode.object?.namespace ? '' : ` -n ${namespace}`}`
 }
 
-function formatStatus({ health }: MapNode): string {
+function formatStatus({ health, sync }: MapNode): string {
   const label = healthLabel(health)
-  if (health.state === null) return label && `  ${label}`
-  return `  ${health.state}${label && ` (${label})`}`
+  const status = health.state === null ? label : `${health.state}${label && ` (${label})`}`
+  return [status, sync !== label && sync].map(text => (text ? `  ${text}` : '')).join('')
 }

@@ -53,6 +53,8 @@ export interface MapNode {
   /** Matches the `find` option. */
   readonly isMatch: boolean
   readonly card?: WorkloadCard
+  /** The sync state of a delivery, or `OutOfSync` for an object that differs from its source. */
+  readonly sync?: string
 }
 
 /** Points from an object to one that it owns or uses. Edges can form cycles. */

@@ -93,6 +93,11 @@ export const operation = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('bind'), node: nameSchema }),
   z.strictObject({ type: z.literal('suspend') }),
   z.strictObject({ type: z.literal('unsuspend') }),
+  z.strictObject({ type: z.literal('reconcile'), withSource: z.boolean() }),
+  /** Resets the failure counts of a Flux HelmRelease. */
+  z.strictObject({ type: z.literal('retry') }),
+  z.strictObject({ type: z.literal('refresh'), isHard: z.boolean() }),
+  z.strictObject({ type: z.literal('sync'), prune: z.boolean() }),
   /** Creates a Job from a CronJob. */
   z.strictObject({ type: z.literal('trigger'), jobName: nameSchema }),
   /** Sets ConfigMap or Secret keys to raw bytes. Null removes a key. */

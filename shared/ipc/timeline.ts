@@ -9,7 +9,7 @@ export interface TimelineChange {
   readonly earliest?: number | undefined
   readonly object: LinkedObject
   readonly type: 'created' | 'updated' | 'deleted'
-  readonly source: 'metadata' | 'rollout' | 'helm' | 'event' | 'recording'
+  readonly source: 'metadata' | 'rollout' | 'helm' | 'delivery' | 'event' | 'recording'
   /** The field manager, which the client chooses and which does not identify a user. Empty if unknown. */
   readonly manager: string
   readonly summary: string

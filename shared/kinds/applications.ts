@@ -1,5 +1,7 @@
 /** Which application an object belongs to, and which objects Argo CD and Flux manage. */
+
 import { at, isSet, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { getFluxDependencies, getFluxSource } from './deliveries.ts'
 import type { Application } from './graphTypes.ts'
 import { namespaceOf, type Reference, referenceByName } from './lookup.ts'
 
@@ -70,33 +72,53 @@ export function getArgoAppName(object: KubeObject): string {
     : textAt(object, 'metadata', 'labels', 'argocd.argoproj.io/instance')
 }
 
-/** The resources of an in-cluster Application. They are optional because Argo CD reports missing ones. */
-export function argoReferences(application: KubeObject): readonly Reference[] {
-  const destination = at(application, 'spec', 'destination')
-  const isLocal =
-    textAt(destination, 'name') === 'in-cluster' ||
-    textAt(destination, 'server').startsWith('https://kubernetes.default.svc')
-  return (isLocal ? listAt(application, 'status', 'resources') : []).flatMap(resource => {
-    const kind = { group: textAt(resource, 'group'), kind: textAt(resource, 'kind') }
-    return referenceByName('manages', kind, textAt(resource, 'namespace'), textAt(resource, 'name'), true)
-  })
+/** Whether a delivery deploys to another cluster. */
+export function isRemoteDelivery(object: KubeObject): boolean {
+  const destination = at(object, 'spec', 'destination')
+  if (!isSet(destination)) return isSet(object, 'spec', 'kubeConfig')
+  return (
+    textAt(destination, 'name') !== 'in-cluster' &&
+    !textAt(destination, 'server').startsWith('https://kubernetes.default.svc')
+  )
 }
 
-/** The source of a Kustomization or HelmRelease, and its inventory unless it deploys to another cluster. */
+/** The resources of an in-cluster Application. They are optional because Argo CD reports missing ones. */
+export function argoReferences(application: KubeObject): readonly Reference[] {
+  return (isRemoteDelivery(application) ? [] : listAt(application, 'status', 'resources')).flatMap(
+    resource => {
+      const kind = { group: textAt(resource, 'group'), kind: textAt(resource, 'kind') }
+      return referenceByName('manages', kind, textAt(resource, 'namespace'), textAt(resource, 'name'), true)
+    },
+  )
+}
+
+/** The sources of a Flux object, then its dependencies, and its inventory unless it deploys to another cluster. */
 export function fluxReferences(object: KubeObject): readonly Reference[] {
-  const source =
-    at(object, 'spec', 'sourceRef') ??
-    at(object, 'spec', 'chartRef') ??
-    at(object, 'spec', 'chart', 'spec', 'sourceRef')
-  const sourceKind = { group: 'source.toolkit.fluxcd.io', kind: textAt(source, 'kind') }
-  const entries = isSet(object, 'spec', 'kubeConfig') ? [] : listAt(object, 'status', 'inventory', 'entries')
+  const source = getFluxSource(object)
+  const sourceGroup = 'source.toolkit.fluxcd.io'
+  const ownKind = { group: parseApiVersion(String(object.apiVersion)).group, kind: object.kind }
+  const [chartNamespace = '', chartName = ''] = textAt(object, 'status', 'helmChart').split('/')
+  const entries = isRemoteDelivery(object) ? [] : listAt(object, 'status', 'inventory', 'entries')
   return [
+    ...(source
+      ? referenceByName(
+          'uses source',
+          { group: sourceGroup, kind: source.kind },
+          source.namespace,
+          source.name,
+        )
+      : []),
+    // helm-controller creates this HelmChart again if it is missing.
     ...referenceByName(
       'uses source',
-      sourceKind,
-      textAt(source, 'namespace') || namespaceOf(object),
-      textAt(source, 'name'),
+      { group: sourceGroup, kind: 'HelmChart' },
+      chartNamespace,
+      chartName,
+      true,
     ),
+    ...getFluxDependencies(object)
+      .filter(({ kind }) => kind === object.kind)
+      .flatMap(({ namespace, name }) => referenceByName('depends on', ownKind, namespace, name)),
     ...entries.flatMap(entry => {
       const [, namespace = '', name = '', group = '', kind = ''] =
         /^([^_]*)_(.+)_([^_]*)_([^_]+)$/.exec(textAt(entry, 'id')) ?? []

@@ -1,5 +1,13 @@
 /** Health rules for popular projects whose objects `generalHealth` would misclassify. */
+
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
+import {
+  countEndlessSyncs,
+  countSyncRetries,
+  findRemediatedFailure,
+  hasSyncFailed,
+  isSyncRunning,
+} from './deliveryStatus.ts'
 import { generalHealth, waitingForStatus } from './healthGeneral.ts'
 import { conditionOf, health, withDetails } from './healthRules.ts'
 import type { GroupKind } from './lookup.ts'
@@ -39,12 +47,16 @@ function argoApplicationHealth(application: unknown): Health {
   )
   if (error !== undefined) return withDetails(health('degraded', textAt(error, 'type')), error)
   const operation = at(application, 'status', 'operationState')
-  const isSynced = textAt(application, 'status', 'sync', 'status') === 'Synced'
-  if (!isSynced && /^(Failed|Error)$/.test(textAt(operation, 'phase')))
-    return withDetails(health('degraded', 'SyncFailed'), operation)
+  const sync = { message: at(operation, 'message'), lastTransitionTime: at(operation, 'startedAt') }
+  if (hasSyncFailed(application)) return withDetails(health('degraded', 'SyncFailed'), sync)
+  if (countSyncRetries(application) > 0) return withDetails(health('degraded', 'SyncRetrying'), sync)
   const reportedHealth = at(application, 'status', 'health')
   const status = textAt(reportedHealth, 'status')
   if (status === '') return waitingForStatus
+  if (status === 'Healthy' && countEndlessSyncs(application) > 0) return health('progressing', 'OutOfSync')
+  // Until the controller starts a requested sync, the state is that of the previous one.
+  if (status === 'Healthy' && isSyncRunning(application))
+    return withDetails(health('progressing', 'Syncing'), at(operation, 'finishedAt') ? null : sync)
   return withDetails(health(argoStates.get(status) ?? 'unknown', status), reportedHealth)
 }
 
@@ -60,8 +72,9 @@ function fluxHealth(object: unknown): Health {
   if (textAt(object, 'spec', 'type') === 'oci') return health(null)
   const baseHealth = requireStatus(object)
   const { status, reason, raw } = conditionOf(object, 'Ready')
+  const failure = findRemediatedFailure(object) ?? raw
   return baseHealth.state !== 'suspended' && status === 'False' && reason !== 'Progressing'
-    ? withDetails(health('degraded', reason || 'Not Ready'), raw)
+    ? withDetails(health('degraded', textAt(failure, 'reason') || 'Not Ready'), failure)
     : baseHealth
 }
 

@@ -3,7 +3,7 @@
  * objects, actions, navigation groups and starter manifests.
  */
 export * from './admission.ts'
-export { applicationGroupId, detectApplication } from './applications.ts'
+export { applicationGroupId, detectApplication, isRemoteDelivery } from './applications.ts'
 export { bindingParamReferences, webhookKinds } from './configuration.ts'
 export * from './crdVersions.ts'
 export {
@@ -16,6 +16,8 @@ export {
   getFluxDependencies,
   getFluxSource,
 } from './deliveries.ts'
+export { getUnavailableDeliveryOperations, isDeliverySuspended, isFluxObject } from './deliveryEntries.ts'
+export * from './deliveryStatus.ts'
 export type * from './graphTypes.ts'
 export * from './health.ts'
 export { nodeStatus } from './healthCluster.ts'

@@ -1,6 +1,5 @@
 import { at, textAt } from '#shared/kube/index.ts'
 import { bindingReferences, roleBindingKinds } from './access.ts'
-import { argoReferences, fluxReferences } from './applications.ts'
 import {
   apiServiceReferences,
   crdReferences,
@@ -8,6 +7,7 @@ import {
   webhookKinds,
   webhookReferences,
 } from './configuration.ts'
+import { deliveryEntries } from './deliveryEntries.ts'
 import {
   apiServiceHealth,
   attachmentHealth,
@@ -415,10 +415,8 @@ export const kindRegistry: Readonly<Record<string, KindEntry>> = {
   '/Endpoints': {},
 
   ...policyEngineEntries,
-  'argoproj.io/Application': { references: argoReferences, owns: [] },
+  ...deliveryEntries,
   'argoproj.io/Rollout': { podTemplate: ['spec', 'template'] },
-  'helm.toolkit.fluxcd.io/HelmRelease': { references: fluxReferences, owns: [] },
-  'kustomize.toolkit.fluxcd.io/Kustomization': { references: fluxReferences, owns: [] },
   'gateway.networking.k8s.io/Gateway': { references: gatewayReferences, usedBy: gatewayRouteKinds },
   'gateway.networking.k8s.io/HTTPRoute': routeEntry,
   'gateway.networking.k8s.io/GRPCRoute': routeEntry,

@@ -36,6 +36,7 @@ export const edgeTypes = {
   'runs on': 'uses',
   'uses class': 'uses',
   'uses source': 'uses',
+  'depends on': 'uses',
   claims: 'uses',
   binds: 'uses',
   'exempts from': 'uses',

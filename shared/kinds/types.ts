@@ -28,6 +28,10 @@ export type KindOperation =
   | 'suspend'
   | 'unsuspend'
   | 'trigger'
+  | 'reconcile'
+  | 'retry'
+  | 'refresh'
+  | 'sync'
   | 'approve'
   | 'deny'
 

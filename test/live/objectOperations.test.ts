@@ -6,4 +6,6 @@ describeOnOneCluster({
   consumers: () => import('./consumers.suite.ts'),
   operations: () => import('./operations.suite.ts'),
   retire: () => import('./retire/retire.suite.ts'),
+  // Last, because it leaves its CRDs, policy and webhook.
+  deliveries: () => import('./deliveries.suite.ts'),
 })

@@ -273,7 +273,9 @@ it('every operation has its planned effect on the server', async () => {
   const types = operationSchema.options.map(({ shape }) => shape.type.value)
   // These operations are tested in separate files.
   const untested = types.filter(
-    type => !['drain', 'retireVersion'].includes(type) && !cases.some(entry => entry.operation.type === type),
+    type =>
+      !['drain', 'retireVersion', 'reconcile', 'retry', 'refresh', 'sync'].includes(type) &&
+      !cases.some(entry => entry.operation.type === type),
   )
   expect(untested).toEqual([])
   const failures: string[] = []

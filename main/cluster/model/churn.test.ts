@@ -30,6 +30,7 @@ it.each([
   'judges an Application that is %s after %d self-heals (requiresPruning: %s)',
   (status, autoHealAttemptsCount, requiresPruning, type) => {
     const application = object('argoproj.io/v1alpha1', 'Application', 'argocd/shop', {
+      spec: { syncPolicy: { automated: { selfHeal: true } } },
       status: {
         sync: { status },
         resources: [{ kind: 'Service', name: 'web', status, requiresPruning }],

@@ -1,56 +1,40 @@
 /** Signs that an object never settles. */
 
 import { LRUCache } from 'lru-cache'
-import type { GroupKind } from '#shared/kinds/index.ts'
 import {
-  at,
-  formatPath,
-  type KubeObject,
-  listAt,
-  numberAt,
-  readOwnedFields,
-  textAt,
-  timeAt,
-} from '#shared/kube/index.ts'
-
-interface ManagedObject extends GroupKind {
-  readonly namespace: string
-  readonly name: string
-}
+  countEndlessSyncs,
+  type GroupKind,
+  listOutOfSync,
+  type OutOfSyncObject,
+} from '#shared/kinds/index.ts'
+import { formatPath, type KubeObject, numberAt, readOwnedFields } from '#shared/kube/index.ts'
 
 /** `lastSeen` is in epoch milliseconds, and 0 if unknown. */
 export type Churn = { readonly count: number; readonly lastSeen: number } & (
   | { readonly type: 'collisions' }
-  | { readonly type: 'syncs'; readonly objects: readonly ManagedObject[] }
+  | { readonly type: 'syncs'; readonly objects: readonly OutOfSyncObject[] }
   | { readonly type: 'rewrites'; readonly field: string; readonly managers: readonly string[] }
 )
 
 const minCollisions = 3
-const minSelfHeals = 5
 const minTakeovers = 6
 const takeoverWindowMs = 600_000
 const maxTakeovers = 1000
 const maxTrackedObjects = 200
 
 /** Reads the retry counters that controllers keep in a status. */
-export function detectChurn({ group, kind }: GroupKind, { status }: KubeObject): Churn | null {
-  const collisionCount = numberAt(status, 'collisionCount') ?? 0
+export function detectChurn({ group, kind }: GroupKind, object: KubeObject): Churn | null {
+  const collisionCount = numberAt(object.status, 'collisionCount') ?? 0
   if (collisionCount >= minCollisions) return { type: 'collisions', count: collisionCount, lastSeen: 0 }
   if (group !== 'argoproj.io' || kind !== 'Application') return null
-  const operation = at(status, 'operationState')
-  const count = numberAt(operation, 'operation', 'sync', 'autoHealAttemptsCount') ?? 0
-  if (count < minSelfHeals || textAt(status, 'sync', 'status') !== 'OutOfSync') return null
-  if (!/^(Succeeded|Running)$/.test(textAt(operation, 'phase'))) return null
-  const objects = listAt(status, 'resources')
-    .filter(item => textAt(item, 'status') === 'OutOfSync' && at(item, 'requiresPruning') !== true)
-    .map(item => ({
-      group: textAt(item, 'group'),
-      kind: textAt(item, 'kind'),
-      namespace: textAt(item, 'namespace'),
-      name: textAt(item, 'name'),
-    }))
-  const lastSeen = timeAt(operation, 'finishedAt') || timeAt(operation, 'startedAt')
-  return objects.length === 0 ? null : { type: 'syncs', count, lastSeen, objects }
+  const count = countEndlessSyncs(object)
+  if (count === 0) return null
+  return {
+    type: 'syncs',
+    count,
+    lastSeen: 0,
+    objects: listOutOfSync(object).filter(item => !item.requiresPruning),
+  }
 }
 
 interface Takeover {

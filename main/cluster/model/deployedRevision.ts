@@ -1,3 +1,4 @@
+import { shortenRevision } from '#shared/kinds/index.ts'
 import { type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 
 /** The short commit or the chart version that Flux or Argo CD last applied. Empty for other API groups. */
@@ -8,7 +9,10 @@ export function getDeployedRevision(group: string, object: KubeObject): string {
   const isSynced = textAt(object, 'status', 'sync', 'status') === 'Synced'
   const revision =
     textAt(object, 'status', 'lastAppliedRevision') ||
-    textAt(history[0], 'chartVersion') ||
+    textAt(
+      history.find(item => !/^(failed|pending|uninstall)/.test(textAt(item, 'status'))),
+      'chartVersion',
+    ) ||
     (isSynced ? textAt(object, 'status', 'sync', 'revision') : textAt(history.at(-1), 'revision'))
-  return /([0-9a-f]{7})[0-9a-f]{33}/.exec(revision)?.[1] ?? revision.slice(0, 40)
+  return shortenRevision(revision)
 }

@@ -38,6 +38,7 @@ import { truncate } from '#shared/text/index.ts'
 import { type Churn, detectChurn } from './churn.ts'
 import { listConditionErrors } from './conditionErrors.ts'
 import { type ContainerFault, detectContainerFaults } from './containerFaults.ts'
+import { type DeliveryState, readDeliveryState } from './deliveryState.ts'
 import { getDeployedRevision } from './deployedRevision.ts'
 import { extractExcerpt } from './excerpt.ts'
 import { extractNetworkSpec } from './networkSpec.ts'
@@ -105,6 +106,7 @@ export interface GraphResource {
   readonly detail: string
   /** What a Flux or Argo CD object last applied. */
   readonly revision?: string
+  readonly delivery?: DeliveryState | undefined
   /** The ready endpoints of an EndpointSlice. A Pod has the same entry in its IPv4 and IPv6 slices. */
   readonly endpoints: readonly string[]
   /** Null for other kinds. */
@@ -213,6 +215,7 @@ export function toGraphResource(
   if (kind === eventKind && symptom === null) return null
   const labels = reuseIfEqual(stringMapAt(object, 'metadata', 'labels') ?? noLabels, previous?.labels)
   const podLabels = kind === podKind ? labels : getTemplateLabels(kind, object)
+  const revision = getDeployedRevision(kind.group, object)
   return {
     id: idOf(kind, namespace, name),
     kind,
@@ -245,7 +248,8 @@ export function toGraphResource(
     isFinished:
       /^(Succeeded|Failed)$/.test(textAt(object, 'status', 'phase')) ||
       (kind.key === 'batch/Job' && /^(healthy|degraded)$/.test(health.state ?? '')),
-    revision: getDeployedRevision(kind.group, object),
+    revision,
+    delivery: readDeliveryState(object, revision),
     detail: truncate(detailOf(kind, object), 100),
     endpoints:
       kind === endpointSliceKind

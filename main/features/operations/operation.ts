@@ -1,11 +1,14 @@
 import type { PlanRequest } from '#main/features/writes/types.ts'
 import type { Operation } from '#shared/ipc/index.ts'
+import { kindInfo } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { planCsrReview } from './certificates.ts'
 import { planContainers, planResize } from './containers.ts'
 import { planDelete } from './deletion/delete.ts'
 import { planDeleteCollection } from './deletion/deleteCollection.ts'
 import { planRemoveFinalizers } from './deletion/removeFinalizers.ts'
+import { planArgoSuspend, planRefresh, planSync } from './deliveries/argo.ts'
+import { planFluxSuspend, planReconcile } from './deliveries/flux.ts'
 import { planDrain } from './drain/plan.ts'
 import { planSuspend, planTrigger } from './jobs.ts'
 import { planKeys } from './keys.ts'
@@ -22,6 +25,12 @@ import { planToken } from './token.ts'
 
 type TargetedType = Exclude<Operation['type'], 'deleteCollection'>
 
+const planSuspendByKind: Planner<'suspend' | 'unsuspend'> = (ctx, targets, operation) => {
+  const { operations = [] } = kindInfo(ctx.info)
+  if (operations.includes('sync')) return planArgoSuspend(ctx, targets, operation)
+  return (operations.includes('reconcile') ? planFluxSuspend : planSuspend)(ctx, targets, operation)
+}
+
 const planners: { readonly [Type in TargetedType]: Planner<Type> } = {
   annotations: planMetadata,
   approve: planCsrReview,
@@ -35,19 +44,23 @@ const planners: { readonly [Type in TargetedType]: Planner<Type> } = {
   keys: planKeys,
   labels: planMetadata,
   pause: planPause,
+  reconcile: planReconcile,
+  refresh: planRefresh,
   removeFinalizers: planRemoveFinalizers,
   resize: planResize,
   restart: planRestart,
   resume: planPause,
   retireVersion: planRetireVersion,
+  retry: planReconcile,
   rollBack: planRollBack,
   scale: planScale,
-  suspend: planSuspend,
+  suspend: planSuspendByKind,
+  sync: planSync,
   taints: planTaints,
   token: planToken,
   trigger: planTrigger,
   uncordon: planCordon,
-  unsuspend: planSuspend,
+  unsuspend: planSuspendByKind,
 }
 
 /**

@@ -13,6 +13,7 @@ import type { TimelineChange } from '#shared/ipc/index.ts'
 import { type LinkedObject, mainOwner } from '#shared/kinds/index.ts'
 import * as kube from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
+import { readDeployedRevisions } from './deliveries.ts'
 import { mapPage, type Page } from './objects.ts'
 import { digestRevision, type RevisionDigest } from './rollouts.ts'
 
@@ -81,7 +82,10 @@ function readObject(item: kube.KubeObject, options: ReadOptions): readonly Fact[
   }
   const helm = (key: string): string => textAt(item, 'metadata', 'annotations', `meta.helm.sh/release-${key}`)
   const facts = [...readMetadata(item, object, options), ...readRollout(item, object)]
-  return facts.map(fact => ({ ...fact, release: `HelmRelease/${helm('namespace')}/${helm('name')}` }))
+  return [
+    ...facts.map(fact => ({ ...fact, release: `HelmRelease/${helm('namespace')}/${helm('name')}` })),
+    ...readDeployedRevisions(item, object),
+  ]
 }
 
 /** The object's creation, updates and pending deletion, without the routine work of controllers. */

@@ -21,7 +21,9 @@ export function foldFacts(facts: readonly Fact[]): readonly Fact[] {
   ])
   // The objects that Helm wrote are listed under the revision that wrote them.
   const byRevision = Map.groupBy(rows, ({ release = '', time, manager, type, source }) => {
-    const revision = byObject.get(release)?.findLast(other => isWithin(time, other.time, rolloutMs))
+    const revision = byObject
+      .get(release)
+      ?.findLast(other => other.source === 'helm' && isWithin(time, other.time, rolloutMs))
     const isByHelm = manager === revision?.manager || (manager === '' && source !== 'event')
     return type !== 'deleted' && isByHelm ? revision : undefined
   })

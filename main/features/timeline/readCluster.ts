@@ -25,8 +25,9 @@ const maxFacts = 5000
 /** Heartbeats, addresses and reports, which only controllers write. `v1` serves the same events. */
 const routineKindPattern =
   /^((coordination|discovery|events|.*metrics)\.k8s\.io|wgpolicyk8s\.io|openreports\.io|reports\.kyverno\.io|status\.gatekeeper\.sh|aquasecurity\.github\.io)\/|\/(Endpoints|ComponentStatus|IPAddress|CSIStorageCapacity|UpdateRequest|Cilium(Identity|Endpoint.*|Node))$/
-/** Their replicas, images and messages are not in the metadata. */
-const fullKindPattern = /^(\/Event|apps\/(Deployment|ReplicaSet|ControllerRevision))$/
+/** Their replicas, images, messages and histories are not in the metadata. */
+const fullKindPattern =
+  /^(\/Event|apps\/(Deployment|ReplicaSet|ControllerRevision)|argoproj\.io\/Application|(kustomize|helm)\.toolkit\.fluxcd\.io\/\w+)$/
 
 export async function readCluster({ api, runJob }: Cluster, query: Query): Promise<ClusterChanges> {
   const { resources, failures } = api.discovery.get()

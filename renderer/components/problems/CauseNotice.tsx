@@ -5,6 +5,7 @@ import { type Cause, healthTone, type LinkedObject } from '#shared/kinds/index.t
 import type { ContextId } from '#shared/kube/index.ts'
 import { AdviceDetails } from './AdviceDetails.tsx'
 import styles from './CauseNotice.module.css'
+import { DeliveryActions } from './DeliveryActions.tsx'
 import { LinkedMessage } from './LinkedMessage.tsx'
 import { useProblems } from './ProblemWatchers.tsx'
 import { useAdvice } from './useAdvice.ts'
@@ -90,6 +91,7 @@ export function CauseNotice({ context, cause, affected }: CauseNoticeProps): Rea
           </p>
         )}
       <AdviceDetails context={context} state={advice} since={(problem ?? cause).since} />
+      <DeliveryActions context={context} problem={problem ?? cause} />
     </div>
   )
 }

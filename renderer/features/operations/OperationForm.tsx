@@ -3,6 +3,7 @@ import type { Operation } from '#shared/ipc/index.ts'
 import { ContainersForm } from './ContainersForm.tsx'
 import { DeleteCollectionForm } from './DeleteCollectionForm.tsx'
 import { DeleteForm } from './DeleteForm.tsx'
+import { ReconcileForm, RefreshForm, SyncForm } from './DeliveryForms.tsx'
 import { DrainForm } from './DrainForm.tsx'
 import type { FormProps } from './form.ts'
 import { KeysForm } from './KeysForm.tsx'
@@ -43,6 +44,9 @@ const forms: { readonly [Type in Operation['type']]?: Form<Type> } = {
   deny: CsrDecisionForm,
   bind: BindPodForm,
   trigger: TriggerCronJobForm,
+  reconcile: ReconcileForm,
+  refresh: RefreshForm,
+  sync: SyncForm,
   keys: KeysForm,
   retireVersion: RetireVersionForm,
   delete: DeleteForm,

@@ -18,6 +18,7 @@ export const operationsWithoutForm: ReadonlySet<OperationType> = new Set([
   'uncordon',
   'suspend',
   'unsuspend',
+  'retry',
 ])
 
 /** Returns a form's initial values. `object` is the first target, or null if it could not be loaded. */
@@ -49,6 +50,12 @@ export function createOperation(type: OperationType, object: KubeObject | null):
       return { type, node: '' }
     case 'trigger':
       return { type, jobName: generateJobName(object?.metadata.name ?? 'job') }
+    case 'reconcile':
+      return { type, withSource: false }
+    case 'refresh':
+      return { type, isHard: false }
+    case 'sync':
+      return { type, prune: false }
     case 'keys':
       return { type, set: {} }
     case 'delete':

@@ -2,6 +2,7 @@ import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
 import { BreakChain } from '#renderer/components/forecast/BreakChain.tsx'
 import { AdviceDetails } from '#renderer/components/problems/AdviceDetails.tsx'
 import { chooseLeadingFix } from '#renderer/components/problems/advice.ts'
+import { DeliveryActions } from '#renderer/components/problems/DeliveryActions.tsx'
 import { FixButton } from '#renderer/components/problems/FixButton.tsx'
 import { useIsAdmissionHidden } from '#renderer/components/problems/forbiddenKinds.ts'
 import { getProblemTone } from '#renderer/components/problems/harm.ts'
@@ -77,6 +78,7 @@ export const OverviewRow = memo(function OverviewRow({
       footer={
         <>
           <AdviceDetails context={context} state={state} since={problem.since} leadingFix={fix} />
+          {!isRisk && <DeliveryActions context={context} problem={problem} />}
           <p className="wrapping-row gap-3 secondary-text">
             {typeof container?.exitCode === 'number' && <span>{`Exit code ${container.exitCode}`}</span>}
             {container && <span>{pluralize(container.restartCount, 'restart')}</span>}

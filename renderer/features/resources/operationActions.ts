@@ -4,6 +4,7 @@ import { announce } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, OperationType } from '#shared/ipc/index.ts'
 import {
   type ActionId,
+  getUnavailableDeliveryOperations,
   getUnavailablePodActions,
   kindInfoForResource,
   summarizePod,
@@ -70,6 +71,8 @@ export function getOperationActions(
 
 /** The actions that do not apply to an object in its current state. */
 export function getInapplicableActions(object: KubeObject): ReadonlySet<ActionId> {
+  const deliveryOperations = getUnavailableDeliveryOperations(object)
+  if (deliveryOperations !== null) return new Set(deliveryOperations)
   const isSpecTrue = (field: string) => at(object, 'spec', field) === true
   const conditions = listAt(object, 'status', 'conditions')
   const hasNoPods = at(object, 'spec', 'replicas') === 0 && !at(object, 'status', 'replicas')
@@ -146,6 +149,10 @@ const actionLabels: Readonly<Record<OperationType, ActionLabels>> = {
   suspend: { label: 'Suspend', aliases: ['suspend'] },
   unsuspend: { label: 'Resume', aliases: ['unsuspend', 'resume'] },
   trigger: { label: 'Run now…', aliases: ['trigger', 'run'] },
+  reconcile: { label: 'Reconcile…', aliases: ['reconcile'] },
+  retry: { label: 'Retry', aliases: ['retry', 'reset'] },
+  refresh: { label: 'Refresh…', aliases: ['refresh'] },
+  sync: { label: 'Sync…', aliases: ['sync'] },
   keys: { label: 'Edit keys…', aliases: ['keys', 'data'] },
   retireVersion: { label: 'Retire version…', aliases: ['retire', 'migrate'] },
   delete: { label: 'Delete…', aliases: ['delete', 'remove'], keys: 'Delete' },

@@ -32,18 +32,26 @@ interface Blocker {
   readonly errorKey?: string
 }
 
+/** Captures the namespace of the rejected object. */
+const fluxErrorPattern = /^\w+\/([a-z\d-]+)\/\S+ (?:dry-run|apply) failed/
+
 export const admissionGroup = 'admissionregistration.k8s.io'
 
 /** Returns null if the error does not identify a blocker. */
 export function explainBlockedRequest(request: FailedRequest, context: RuleContext): Explanation | null {
   const { object, message, since } = request
   if (message === '') return null
+  const delivery = context.model.graph.get(idOfObject(object))?.delivery
+  // The policies and quotas of this cluster did not see the request.
+  if (delivery?.isRemote) return null
+  const targetNamespace = delivery && (fluxErrorPattern.exec(message)?.[1] ?? delivery.targetNamespace)
+  const namespace = targetNamespace || object.namespace
   const blockers = findDenials(message).flatMap(denial =>
-    denial.isWarning ? [] : (findBlocker(denial, request, context) ?? []),
+    denial.isWarning ? [] : (findBlocker(denial, request, namespace, context) ?? []),
   )
   if (blockers[0] === undefined) return null
   const { code, kind, name, title } = blockers[0]
-  const blockingObject = findObject(kind, object.namespace, name, context)
+  const blockingObject = findObject(kind, namespace, name, context)
   if (object.ref !== null && context.model.isMissing(toLink(context.model, blockingObject)))
     return explainRetry(
       request,
@@ -93,12 +101,12 @@ export function findObject(
 
 function findBlocker(
   denial: Denial,
-  { object, description, message }: FailedRequest,
+  { description, message }: FailedRequest,
+  namespace: string,
   context: RuleContext,
 ): Blocker | null {
   const { webhook, failure, kind, name } = denial.attribution
   const isFailing = isMalfunction(denial)
-  const { namespace } = object
   if (webhook !== undefined) {
     const configuration = listObjects(webhookKinds, '', context).find(resource =>
       listAt(resource.object, 'webhooks').some(entry => textAt(entry, 'name') === webhook),

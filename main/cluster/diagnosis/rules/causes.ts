@@ -22,6 +22,8 @@ export interface Explanation {
   readonly blockedId?: string
   /** The objects suggest this failure, but do not prove it. */
   readonly isLikely?: boolean
+  /** How a shared cause affects this object. Listed as evidence. */
+  readonly note?: string
   /** Further, independent causes on the same object. */
   readonly others?: readonly Explanation[]
 }

@@ -8,17 +8,19 @@ import {
   toLinkedObject,
 } from '#main/cluster/model/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
+import { parseLastApplied } from '#shared/apiserver/apply/kubectl.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { getFieldManagers } from '#shared/kube/index.ts'
+import { compare, listChanges } from '#shared/diff/index.ts'
+import { formatPath, getFieldManagers } from '#shared/kube/index.ts'
+import { truncate } from '#shared/text/index.ts'
 import { createExplanation, type Explanation, minuteMs, type RuleContext } from './causes.ts'
 import { findMutations, formatMutations, toAdmissionObjects } from './mutations.ts'
 
 const recentMs = 5 * minuteMs
-/** Argo CD waits up to five minutes between attempts, and some versions never reset their count. */
-const recentSyncMs = 15 * minuteMs
 const minRevisionsWithCollisions = 5
 const minRevisions = 10
 const maxInspectedObjects = 3
+const maxRewrittenFields = 3
 const minRejectedPods = 10
 /** An owner can have thousands of rejected Pods. */
 const rejectedCounts = new WeakMap<RuleContext, Map<GraphResource, number>>()
@@ -28,9 +30,8 @@ export function explainChurn(resource: GraphResource, context: RuleContext): Exp
   const { churn, kind, name } = resource
   if (churn === null) return null
   if (churn.type === 'collisions') return explainCollisions(resource, churn.count, context)
-  const ageMs = churn.lastSeen === 0 ? 0 : context.now - churn.lastSeen
-  if (churn.type === 'syncs') return ageMs > recentSyncMs ? null : explainSyncs(resource, churn, context)
-  if (ageMs > recentMs) return null
+  if (churn.type === 'syncs') return explainSyncs(resource, churn, context)
+  if (context.now - churn.lastSeen > recentMs) return null
   return createExplanation('churn', resource, {
     title: `${kind.kind} ${name} keeps being rewritten`,
     detail: `The field managers ${formatNameList(churn.managers)} overwrite each other’s ${churn.field}.\nLet only one of them set this field.`,
@@ -112,12 +113,33 @@ function explainSyncs(
     title: `Application ${application.name} stays OutOfSync`,
     detail: [
       `Argo CD still finds differences in ${formatNameList(objects.map(({ kind, name }) => `${kind} ${name}`))} after ${count} syncs.`,
+      ...resources.flatMap(resource => describeRewrittenFields(resource, context)),
       ...lines,
       'Put the live value in the source, stop what changes it, or add the field to ignoreDifferences.',
     ].join('\n'),
     state: 'progressing',
   })
   return { ...explanation, chain: [toLinkedObject(application), ...chain] }
+}
+
+/** Compares an object with the manifest that was last applied. Server-side apply keeps no such manifest. */
+function describeRewrittenFields(resource: GraphResource, { model }: RuleContext): readonly string[] {
+  const live = resource.kind.key === '/Secret' ? undefined : model.readObject(resource)
+  const applied = live && parseLastApplied(live)
+  if (!applied) return []
+  const name = `${resource.kind.kind} ${resource.name}`
+  return listChanges(compare(applied, live))
+    .flatMap(change => {
+      if (change.kind !== 'changed' || !change.before || typeof change.before === 'object') return []
+      const field = formatPath(change.path)
+      // The API server itself converts versions and normalizes quantities.
+      if (/^(apiVersion|status)\b|\.(requests|limits|hard|sizeLimit)\b/.test(field)) return []
+      // Other values can be credentials.
+      return change.path.at(-1) === 'image'
+        ? truncate(`${name} was applied with the image ${change.before}, but has ${change.after}.`, 500)
+        : `In ${name}, ${field} differs from the applied value.`
+    })
+    .slice(0, maxRewrittenFields)
 }
 
 function describeWriters(

@@ -6,6 +6,7 @@ import {
   isRoute,
   isUnhealthy,
   type Link,
+  mayReportRejection,
   podKind,
   pvcKind,
   toLinkedObject,
@@ -25,6 +26,13 @@ import { explainCreateFailure } from './creationCauses.ts'
 import { explainStoppedCronJob } from './cronJobCauses.ts'
 import { explainIdleDaemonSet, isIdleDaemonSet } from './daemonSetCauses.ts'
 import { explainStuckDeletion } from './deletionCauses.ts'
+import {
+  explainDependencies,
+  explainSource,
+  usesSource,
+  waitsForDependency,
+  withDeliveryState,
+} from './deliveryCauses.ts'
 import { explainPod } from './podCauses.ts'
 import { explainBackendPort, explainTargetPort, findListeningPod } from './portCauses.ts'
 import { refineStatus } from './reportedErrors.ts'
@@ -39,7 +47,7 @@ import { explainSharedClaim, explainUnboundPvc, hasReplicasWithClaim } from './v
 /** Maximum number of children searched for an object's cause. The others are still diagnosed individually. */
 const maxChildren = 50
 /** Errors of Argo CD and Flux themselves, which the health of the managed objects does not explain. */
-const syncErrorPattern = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$/
+const syncErrorPattern = /Error$|^(Sync|Build|Artifact|Reconciliation)Failed$|^SyncRetrying$/
 
 export interface DiagnosisInputs extends Pick<RuleContext, 'model' | 'evidence' | 'now'> {
   /** Saves a pass over the whole graph. */
@@ -128,7 +136,10 @@ export class Diagnosis implements RuleContext {
     const isStatusStale = this.#predict !== undefined && this.model.graph.isPlanned(resource.id)
     const churn = isStatusStale ? null : explainChurn(resource, this)
     if (churn?.cause.state === 'degraded') return churn
-    return this.#explainSymptoms(resource, isStatusStale) ?? churn
+    if (!isStatusStale && waitsForDependency(resource))
+      return combine([explainDependencies(resource, this), this.#explainBrokenLink(resource)])
+    if (churn !== null && resource.health.reason === 'OutOfSync') return churn
+    return withDeliveryState(resource, this.#explainSymptoms(resource, isStatusStale)) ?? churn
   }
 
   #explainSymptoms(resource: GraphResource, isStatusStale: boolean): Explanation | null {
@@ -146,12 +157,12 @@ export class Diagnosis implements RuleContext {
     if (!this.model.isInScope(resource)) this.model.requireChildren(resource)
     const children = this.model.graph.childrenOf(resource)
     const { reason, message = '', since = 0 } = resource.health
-    const isSyncError =
-      syncErrorPattern.test(reason) && resource.links.some(({ relation }) => relation === 'manages')
+    const isDeniedRelease = /^(Install|Upgrade)Failed$/.test(reason) && mayReportRejection(message)
+    const isSyncError = resource.delivery !== undefined && (syncErrorPattern.test(reason) || isDeniedRelease)
     const cause =
       this.#explainRejectedPods(resource, children) ??
       explainGatedPods(children, this) ??
-      this.#explainSource(resource) ??
+      explainSource(resource, this) ??
       (isSyncError ? null : this.#explainChildren(resource, children)) ??
       explainBlockedRequest(
         { object: toLinkedObject(resource), description: `${kind.kind} ${resource.name}`, message, since },
@@ -175,21 +186,14 @@ export class Diagnosis implements RuleContext {
     if (isIdleDaemonSet(resource)) return explainIdleDaemonSet(resource, this)
     const brokenLink = this.#explainBrokenLink(resource)
     const isCronJob = isScheduledCronJob(resource)
-    if (!isCronJob && !hasReplicasWithClaim(resource)) return brokenLink
+    if (!isCronJob && !hasReplicasWithClaim(resource) && !usesSource(resource)) return brokenLink
     // These results can change while the object and its targets stay the same.
     this.healthy.delete(resource)
+    if (usesSource(resource)) return brokenLink ?? explainSource(resource, this)
     return combine([
       brokenLink,
       isCronJob ? explainStoppedCronJob(resource, this) : explainSharedClaim(resource, this.model),
     ])
-  }
-
-  /** A Flux object that waits for a failed source has the cause of that source. */
-  #explainSource({ links, health }: GraphResource): Explanation | null {
-    const link = links.find(({ relation }) => relation === 'uses source')
-    if (link === undefined || !/Artifact|Source|Chart/.test(health.reason)) return null
-    const [source] = this.model.find(link).resources
-    return source?.health.state === 'degraded' ? this.explain(source) : null
   }
 
   /** A Deployment copies the failure from its ReplicaSet. Other workloads report it only in an event. */

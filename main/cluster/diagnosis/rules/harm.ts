@@ -28,6 +28,8 @@ export function carriesTraffic({ kind }: GraphResource): boolean {
 export function isDown(resource: GraphResource, cause: Cause, context: RuleContext): boolean {
   const { kind, health, symptom, pod } = resource
   if (symptom?.type === 'deleting' || supportingKindPattern.test(kind.key) || pod?.isReady) return false
+  // A failed sync leaves the previous revision running.
+  if (resource.delivery && health.reason !== 'Degraded') return false
   if (carriesTraffic(resource)) return true
   if (kind.key === '/Node') return health.reason.startsWith('NotReady')
   if (kind.key === 'batch/CronJob') return cause.state === 'degraded'

@@ -88,6 +88,7 @@ function addToGroup(
       text: explanation.cause.detail,
       observedAt: explanation.cause.since,
     })
+  if (explanation?.note) group.errors.set(explanation.note, { text: explanation.note, observedAt: 0 })
   if (isEarlier(cause, group.cause)) group.cause = cause
   const root = diagnosis.model.graph.rootOf(resource) ?? resource
   group.roots.set(root.id, toLinkedObject(root))

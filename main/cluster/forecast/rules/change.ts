@@ -17,6 +17,7 @@ import {
   type WithGaps,
   webhookResponses,
 } from './context.ts'
+import { describeRequestedDeployments } from './deliveries.ts'
 import { findOrphanedFinalizers, findStorageInUse } from './finalizers.ts'
 import { findExpiredJobs } from './halts.ts'
 import { compareLinks } from './links.ts'
@@ -103,7 +104,11 @@ export function* compareSettlement(settlement: Settlement): Steps<WithGaps<Forec
     resolves: problems.filter(({ code }) => !observedCodes.has(code)),
     notes: context.notes,
     notPredicted: listNotPredicted(settlement),
-    gaps: [...describeStrayBackends(settlement), ...context.gaps],
+    gaps: [
+      ...describeRequestedDeployments(context.changes),
+      ...describeStrayBackends(settlement),
+      ...context.gaps,
+    ],
     ...(isContained && { unneededKinds: platformKinds }),
   }
 }

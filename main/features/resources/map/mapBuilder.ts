@@ -218,12 +218,38 @@ export class MapBuilder {
 
   #getNodeFields(
     resource: GraphResource,
-  ): Pick<MapNode, 'type' | 'kind' | 'title' | 'detail' | 'object' | 'health'> {
+  ): Pick<MapNode, 'type' | 'kind' | 'title' | 'detail' | 'object' | 'health' | 'sync'> {
     const { kind, name } = resource
     const failure = this.#options.diagnosis.rootCauses.failureOf(resource.id)
-    const health = failure === undefined || isUnhealthy(resource) ? resource.health : healthOfFailure(failure)
+    const health =
+      failure === undefined || isUnhealthy(resource) ? this.#healthOf(resource) : healthOfFailure(failure)
+    const sync = this.#syncOf(resource)
     const detail = kind.key === '/Service' ? this.#formatEndpoints(resource) : resource.detail
-    return { type: 'object', kind: kind.kind, title: name, detail, object: toLinkedObject(resource), health }
+    return {
+      type: 'object',
+      kind: kind.kind,
+      title: name,
+      detail,
+      object: toLinkedObject(resource),
+      health,
+      ...(sync && { sync }),
+    }
+  }
+
+  /** Flux keeps a delivery Ready while its source fails. */
+  #healthOf(resource: GraphResource): Health {
+    const isHeldBack =
+      resource.delivery &&
+      resource.health.state === 'healthy' &&
+      this.#options.diagnosis.explain(resource)?.note
+    return isHeldBack ? { state: 'progressing', reason: 'Source failing', ready: '' } : resource.health
+  }
+
+  #syncOf(resource: GraphResource): string {
+    if (resource.delivery) return resource.delivery.sync
+    for (const { delivery } of this.#options.diagnosis.model.graph.referrersOf(resource))
+      if (delivery?.outOfSyncIds.has(resource.id)) return 'OutOfSync'
+    return ''
   }
 
   #formatEndpoints(service: GraphResource): string {

@@ -44,7 +44,9 @@ export function drawObjectMap(
     skipKindScan: commonKindsOnly,
     focused,
     isInGroup: () => true,
-    keepVisible: new Set(),
+    keepVisible: new Set(
+      [...(focused?.delivery?.outOfSyncIds ?? [])].flatMap(id => model.graph.get(id) ?? []),
+    ),
   })
   if (focused === null) builder.addPlaceholder(link, availability, null)
   else {

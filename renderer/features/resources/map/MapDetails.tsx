@@ -49,7 +49,9 @@ export function MapDetails({
     node?.card !== undefined ||
     node?.kind === 'CronJob' ||
     longRunningWorkloads.some(({ kind }) => kind === node?.kind)
-  const caption = [node?.kind ?? getGroupSource(group), namespace, node?.detail].filter(Boolean).join(' · ')
+  const caption = [node?.kind ?? getGroupSource(group), namespace, node?.detail, node?.sync]
+    .filter(Boolean)
+    .join(' · ')
   return (
     <section className={styles.details} aria-label="Details">
       <div className={styles.header}>

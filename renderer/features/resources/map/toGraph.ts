@@ -109,7 +109,7 @@ function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
   return {
     id: itemId(group, node.id),
     icon: iconOf(node.kind),
-    caption: joinParts(node.kind, status.text === '' ? '' : node.detail),
+    caption: joinParts(node.kind, node.sync ?? (status.text === '' ? '' : node.detail)),
     title: node.title,
     status: status.text === '' ? { text: node.detail, tone: null } : status,
     secondaryStatus: getSecondaryStatus(node, map),

@@ -61,7 +61,7 @@ export function summarizeArgoApplication(application: KubeObject): Summary {
   return {
     fields: [
       ...toField(
-        'Health',
+        'Resource health',
         ...toStatusChip(textAt(status, 'health', 'status')),
         scalarPart(at(status, 'health', 'message')),
       ),
@@ -107,19 +107,15 @@ export function summarizeFluxObject(object: KubeObject): Summary {
   const sources = references.filter(({ relation }) => relation === 'uses source')
   const inventory = references.filter(({ relation }) => relation === 'manages')
   const [release] = listAt(status, 'history')
-  const appliedRevision = textAt(status, 'lastAppliedRevision') || textAt(release, 'chartVersion')
+  const deployed = listAt(status, 'history').find(
+    item => !/^(failed|pending|uninstall)/.test(textAt(item, 'status')),
+  )
+  const appliedRevision = textAt(status, 'lastAppliedRevision') || textAt(deployed, 'chartVersion')
   const attemptedRevision = textAt(status, 'lastAttemptedRevision')
   const isRemote = isSet(spec, 'kubeConfig')
   const releaseName = isRemote ? '' : textAt(release, 'name')
   const storageNamespace = textAt(status, 'storageNamespace') || textAt(release, 'namespace')
-  const dependencyKind = { group: object.apiVersion.split('/')[0] ?? '', kind: object.kind }
-  const dependencies = listAt(spec, 'dependsOn').map(dependency =>
-    linkPart(
-      dependencyKind,
-      textAt(dependency, 'namespace') || (object.metadata.namespace ?? ''),
-      textAt(dependency, 'name'),
-    ),
-  )
+  const dependencies = references.filter(({ relation }) => relation === 'depends on').map(referenceLink)
   const rows = inventory.map(entry => [
     [textPart(entry.kind.kind)],
     [referenceLink(entry)],
