@@ -147,7 +147,7 @@ it('shows that a failing source holds a Ready consumer at an old revision', asyn
     health: { reason: 'Source failing' },
     sync: 'applied ccccccc',
   })
-  const { groups } = await namespaceMap(context, { summarize: true })
+  const { groups } = await namespaceMap(context, { summarize: { namespaces: [] } })
   expect(groups.find(({ title }) => title === 'a')?.state).toBe('degraded')
 })
 
