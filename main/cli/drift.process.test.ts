@@ -4,6 +4,12 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it, onTestFinished } from 'vitest'
+import {
+  createApplicationsManifest,
+  createRoleBinding,
+  createWorkload,
+  toManifest,
+} from '#test/support/driftApplications.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
@@ -106,8 +112,79 @@ it('reports a cluster that rejects the credentials as unknown', async () => {
 it.each([
   [['--context', 'sample'], 'at least two clusters'],
   [[...staging, ...staging], 'at least two clusters'],
+  [[...staging, ...copy, '--include', 'pods'], 'applications, roles'],
   [['--context', 'sample,nowhere'], 'not found'],
   [[...staging, ...copy, '--reference', 'other'], '--reference must be'],
 ])('rejects %j', async (args, message) => {
   expect(await drift(...args)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) })
+})
+
+it('compares applications and roles only on request', async () => {
+  const args = [
+    ...snapshot('a.yaml', toManifest([createWorkload('cart', 'cart:1'), createRoleBinding('view')])),
+    ...snapshot('b.yaml', toManifest([createWorkload('cart', 'cart:2'), createRoleBinding('edit')])),
+    '--assume-complete',
+  ]
+  const run = async (...flags: readonly string[]) => {
+    const { code, stdout } = await drift(...args, '-o', 'json', ...flags)
+    return { code, ...JSON.parse(stdout) }
+  }
+  expect(await run()).toMatchObject({ code: 0, items: [] })
+  expect(await run('--include', 'roles')).toMatchObject({ code: 1, items: [{ category: 'role' }] })
+  expect(await run('--include', 'applications')).toMatchObject({
+    code: 1,
+    items: [
+      {
+        application: { name: 'cart' },
+        versions: { 'a.yaml': { tags: ['1'] }, 'b.yaml': { status: 'current', images: ['cart:2'] } },
+      },
+    ],
+  })
+  expect((await runCli(['report', ...args], { home })).stdout).not.toContain('Version in')
+  expect((await runCli(['report', ...args, '--include', 'applications'], { home })).stdout).toContain(
+    'Version in',
+  )
+})
+
+it('prints the version of each application in each cluster', async () => {
+  const { stdout } = await drift(
+    ...snapshot('new', createApplicationsManifest(true)),
+    ...snapshot('old', createApplicationsManifest(false)),
+    '--assume-complete',
+    '--include',
+    'applications',
+  )
+  expect(stdout).toContain('Application shop/widgets\n  new: v1.5.0\n  old: v1.4.2 · 1 webhook')
+  expect(stdout).toContain('    ClusterRole widget-manager\n      old: lacks patch')
+  expect(stdout).toContain('Application shop/cart\n  new: 3.1\n  old: 3.1')
+  expect(stdout).toContain('old: Unfinished rollout to 2.0')
+})
+
+it('does not report workloads as missing from a snapshot of another namespace', async () => {
+  const exportOf = (namespace: string, ...others: readonly string[]) => {
+    const metadata = {
+      namespace,
+      uid: namespace,
+      resourceVersion: '1',
+      creationTimestamp: '2026-01-01T00:00:00Z',
+    }
+    const items = [
+      createWorkload('cart', 'cart:1', {}, metadata),
+      ...others.map(name => createWorkload(name, 'web:1', {}, { ...metadata, uid: name })),
+    ]
+    return snapshot(
+      [namespace, ...others].join('-'),
+      JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
+    )
+  }
+  const { code, stdout } = await drift(...exportOf('shop'), ...exportOf('labs'), '--include', 'applications')
+  expect(stdout).toContain('Application shop/cart\n  shop: 1\n  labs: Unknown')
+  expect(code).toBe(3)
+  const sameNamespace = await drift(
+    ...exportOf('shop', 'web'),
+    ...exportOf('shop'),
+    '--include',
+    'applications',
+  )
+  expect(sameNamespace.stdout).toContain('shop: Not installed')
 })

@@ -87,7 +87,7 @@ registerView('usage', {
 registerView('fleet', {
   title: 'Drift',
   nav: overviewNav,
-  keywords: ['fleet', 'compare clusters', 'compare policies', 'differences'],
+  keywords: ['fleet', 'compare clusters', 'compare policies', 'differences', 'application versions'],
   component: () => null,
 })
 

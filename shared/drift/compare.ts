@@ -1,6 +1,7 @@
 /** Compares one row of the matrix between the reference and another cluster. */
 
 import { getOrCreate } from '#shared/async/index.ts'
+import { namespacedName } from '#shared/kube/index.ts'
 import { compareCallOrder } from './callOrder.ts'
 import { compareCoverage } from './coverage.ts'
 import { describeAbsence, describeParts } from './describe.ts'
@@ -8,6 +9,7 @@ import { type ClusterPair, namespaceKind, type Profile } from './profile.ts'
 import { compareRelated } from './related.ts'
 import { type Pair, type PartDifference, relatedRoles, type Subject } from './subject.ts'
 import type { DriftState } from './types.ts'
+import { describeImages } from './workloads.ts'
 
 export interface Comparison {
   readonly state: DriftState
@@ -40,7 +42,7 @@ export function getRowComparer(reference: Profile, profile: Profile, referenceNa
 function compareRow(pair: ClusterPair, id: string, { part: { link } }: Subject): Comparison {
   const subjects = pair.profiles.map(profile => profile.subjects.get(id))
   const kind = { group: link.ref?.resource.group ?? '', kind: link.kind }
-  const gap = findGap(pair, side => (subjects[side] ? '' : pair.profiles[side].getGap(kind)))
+  const gap = findGap(pair, side => (subjects[side] ? '' : pair.profiles[side].getGap(kind, link.namespace)))
   if (gap !== '') return unknown(gap)
   const [expected, actual] = subjects
   if (expected !== undefined && actual !== undefined) return compareSubjects(pair, [expected, actual])
@@ -71,7 +73,22 @@ function ignoreDefaults(
   return unknown('A default role may differ by release or by an edit. Export it with --show-managed-fields.')
 }
 
+/** Equal templates do not prove equal versions while old Pods remain. */
+function compareWorkloads(pair: ClusterPair, subjects: Pair<Subject>): Comparison {
+  const [{ part: reference }, { part }] = subjects
+  const rollout = findGap(pair, side =>
+    subjects[side].workload?.status === 'rollingOut'
+      ? `The rollout of ${part.link.kind} ${namespacedName(part.link)} has not finished.`
+      : '',
+  )
+  const [difference] = describeParts(reference, part, pair.referenceName)
+  if (difference === undefined) return rollout ? unknown(rollout) : same
+  const summary = [describeImages(reference, part, pair.referenceName), rollout].filter(Boolean).join('. ')
+  return { state: 'different', differences: [{ ...difference, summary }] }
+}
+
 function compareSubjects(pair: ClusterPair, subjects: Pair<Subject>): Comparison {
+  if (subjects[0].workload) return compareWorkloads(pair, subjects)
   const error = findGap(pair, side => subjects[side].error)
   if (error !== '') return unknown(error)
   const [expected, actual] = subjects

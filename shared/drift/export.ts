@@ -2,7 +2,7 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { csvLine } from '#shared/printing/csv.ts'
 import { escapeMarkdown, markdownTable } from '#shared/printing/markdown.ts'
-import { summarizeDrift, toDriftTable } from './table.ts'
+import { notComparedNote, summarizeDrift, toDriftTable } from './table.ts'
 import type { DriftMatrix } from './types.ts'
 
 type Names = ReadonlyMap<ContextId, string>
@@ -42,6 +42,7 @@ export function formatDrift(
       '',
       message,
       ...Array<string>(names.size - 1).fill('Unknown'),
+      ...(table[0] ?? []).slice(names.size + 3).map(() => ''),
     ])
     return [...table, ...gaps].map(csvLine).join('')
   }
@@ -50,6 +51,7 @@ export function formatDrift(
     `# Drift from ${escapeMarkdown(reference)}\n`,
     `${getFinalHeadline(matrix, names)}. Compared at ${new Date(now).toISOString()}.\n`,
     ...(matrix.items.length > 0 ? [markdownTable(table)] : []),
+    ...(matrix.items.some(({ versions }) => versions) ? [`${notComparedNote}\n`] : []),
     ...(incomplete.length > 0
       ? ['## Incomplete\n', incomplete.map(line => `- ${escapeMarkdown(line)}\n`).join('')]
       : []),

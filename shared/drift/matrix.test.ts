@@ -1,17 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { runSteps } from '#shared/async/index.ts'
-import {
-  guessResourceName,
-  type KubeObject,
-  type ObjectListState,
-  parseApiVersion,
-  type ResourceInfo,
-} from '#shared/kube/index.ts'
+import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
+import { type Options, toColumn, toMatrix } from '#test/support/driftColumns.ts'
 import { applyEdits, create, createFamilies, type Edits } from '#test/support/driftFamilies.ts'
 import { formatDrift } from './export.ts'
-import { buildMatrix, type Column, getSides } from './matrix.ts'
-import { buildProfile, createUnknownProfile, reduceCrd } from './profile.ts'
-import type { DriftQuery } from './reader.ts'
+import { getSides } from './matrix.ts'
+import { createUnknownProfile } from './profile.ts'
 import { describeCell, summarizeDrift } from './table.ts'
 
 const [native, , kyverno, gatekeeper] = createFamilies('x', '', 'Limit').map(({ objects }) => objects) as [
@@ -23,53 +16,14 @@ const [native, , kyverno, gatekeeper] = createFamilies('x', '', 'Limit').map(({ 
 const forbidden: ObjectListState = { state: 'unreadable', error: { kind: 'denied', message: 'Forbidden.' } }
 const namespace = (name: string, labels = {}) => create('v1', 'Namespace', name, {}, { labels })
 
-interface Options {
-  readonly lists?: Readonly<Record<string, ObjectListState>>
-  readonly serverVersion?: string
-  readonly failedGroups?: readonly string[]
-  readonly expected?: readonly string[]
-}
-
-function toColumn(name: string, objectsByRole: Edits, options: Options = {}): Column {
-  const { lists = {}, serverVersion = 'v1.36.3', failedGroups, expected = [] } = options
-  const objects = Object.values(objectsByRole) as KubeObject[]
-  const resources = [...objects, create('v1', 'ConfigMap', '', {}, { namespace: 'a' }) as KubeObject].map(
-    ({ apiVersion, kind, metadata }) =>
-      ({
-        ...parseApiVersion(apiVersion),
-        kind,
-        resource: guessResourceName(kind),
-        namespaced: 'namespace' in metadata,
-        preferred: true,
-      }) as ResourceInfo,
-  )
-  const read = ({ kind, name }: DriftQuery): ObjectListState => {
-    const items = objects.filter(object => object.kind === kind && (!name || object.metadata.name === name))
-    return (
-      lists[kind] ?? {
-        state: 'known',
-        items: kind === 'CustomResourceDefinition' ? items.map(reduceCrd) : items,
-        staleSince: null,
-      }
-    )
-  }
-  const servedApis = { resources, failedGroups: new Set(failedGroups) }
-  return {
-    context: name,
-    name,
-    expected,
-    profile: runSteps(buildProfile({ servedApis, serverVersion, now: 1000, read })),
-  }
-}
-
-const toMatrix = (...columns: readonly Column[]) => runSteps(buildMatrix(columns, { includeSame: false }))
-
 function compare(reference: Edits, edits: Edits, options?: Options): readonly string[] {
   const { items } = toMatrix(
     toColumn('staging', reference),
     toColumn('prod', applyEdits(reference, edits), options),
   )
-  return items.map(({ object, cells }) => `${object.name}: ${cells.map(describeCell)}`)
+  return items
+    .filter(({ versions }) => !versions)
+    .map(({ object, cells }) => `${object.name}: ${cells.map(describeCell)}`)
 }
 
 describe('unreadable objects', () => {

@@ -1,6 +1,7 @@
 import type { Steps } from '#shared/async/index.ts'
 import { apiVersionOf, type ContextId, compareNames, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { hashText } from '#shared/text/index.ts'
+import { assignApplications } from './applications.ts'
 import { type Comparison, getRowComparer } from './compare.ts'
 import { contentOf, type Part } from './part.ts'
 import type { Profile } from './profile.ts'
@@ -49,7 +50,7 @@ export function* buildMatrix(
     profile.isLoading ? { context, kinds: profile.loadingKinds } : [],
   )
   const isLoading = pending.length > 0
-  const items: DriftItem[] = []
+  const listed: DriftItem[] = []
   let sameCount = 0
   for (const [id, subject] of rows) {
     const cells: DriftCell[] = []
@@ -60,18 +61,30 @@ export function* buildMatrix(
     const isSame = cells.every(cell => cell === sameCell)
     if (isSame) sameCount++
     // While a cluster loads, every row has an unknown cell.
-    if (isLoading ? hasDifference(cells) : !isSame || includeSame)
-      items.push({ id, category: subject.category, object: subject.part.link, cells })
+    const isListed = isLoading ? hasDifference(cells) : !isSame || includeSame
+    // An application's version needs all of its workloads.
+    if (subject.workload ? !isLoading : isListed)
+      listed.push({ id, category: subject.category, object: subject.part.link, cells })
   }
   const order = Object.keys(driftCategories)
-  items.sort(
+  const items = (yield* assignApplications(
+    listed,
+    columns.map(({ profile }) => profile),
+  )).toSorted(
     (a, b) =>
       Number(hasDifference(b.cells)) - Number(hasDifference(a.cells)) ||
       order.indexOf(a.category) - order.indexOf(b.category) ||
+      rankWorkload(a) - rankWorkload(b) ||
       compareNames(a.object.name, b.object.name) ||
       compareNames(a.id, b.id),
   )
   return { isLoading, pending, items, sameCount, incomplete: listGaps(columns, isLoading ? [] : items) }
+}
+
+/** Unfinished rollouts come first, and workloads that the user cannot read come last. */
+function rankWorkload({ versions = [] }: DriftItem): number {
+  if (versions.some(({ status }) => status === 'unknown')) return 2
+  return versions.some(({ status }) => status === 'rollingOut') ? 0 : 1
 }
 
 /** What each cluster could not read, followed by any other reason for an unknown cell. */

@@ -7,10 +7,12 @@ import {
   maxJsonDepth,
   parseJsonExact,
 } from '#shared/kube/index.ts'
+import type { Origin } from './origin.ts'
 
 /** One object, reduced to the fields that have an effect. */
 export interface Part {
   readonly link: LinkedObject
+  readonly origin?: Origin | null
   /** The fields as JSON with sorted keys, so that equal text means equal effect. */
   readonly json: string
   /** Set if `json` has masks, which change with every start. Only for digests: it must never be shown. */

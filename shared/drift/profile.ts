@@ -17,11 +17,14 @@ import {
 import { toCatalogNamespace } from '#shared/policy/catalog/catalog.ts'
 import { createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import { normalizeCrd } from './crds.ts'
+import { toOriginMetadata } from './origin.ts'
 import { type Part, toSortedJson } from './part.ts'
 import { admissionKinds, readAdmissionSubjects } from './policies.ts'
 import { isUneditedDefault, listSubjects, normalizeRole, normalizeRoleBinding } from './rbac.ts'
 import { crdKind, DriftReader, type DriftSource, helmKind } from './reader.ts'
 import { type Pair, type Subject, subjectId } from './subject.ts'
+import type { DriftInclusion } from './types.ts'
+import { toImages, toWorkloadVersion, workloadKinds } from './workloads.ts'
 
 export interface Profile {
   readonly isLoading: boolean
@@ -36,8 +39,10 @@ export interface Profile {
   readonly actionCache: Map<string, ReadonlyMap<string, string> | null>
   /** What could not be read. */
   readonly gaps: readonly string[]
+  /** For each partial list, the namespaces that it covers. */
+  readonly readIn?: readonly (readonly string[])[]
   /** Why an object of a kind may exist although it is not in `subjects`. Empty if it does not. */
-  getGap(kind: GroupKind): string
+  getGap(kind: GroupKind, namespace?: string): string
 }
 
 export interface ClusterPair {
@@ -68,6 +73,7 @@ export function isSameProfile(a: Profile, b: Profile): boolean {
     loadingKinds,
     serverVersion,
     gaps,
+    readIn,
     subjects,
     namespaces,
   }: Profile): unknown => [
@@ -75,6 +81,7 @@ export function isSameProfile(a: Profile, b: Profile): boolean {
     loadingKinds,
     serverVersion,
     gaps,
+    readIn,
     [...subjects.values()],
     [...namespaces.values()],
   ]
@@ -83,12 +90,10 @@ export function isSameProfile(a: Profile, b: Profile): boolean {
 
 /** Keeps only the comparable text of a CRD, which can be a megabyte. */
 export function reduceCrd(crd: KubeObject): KubeObject {
-  const { name, creationTimestamp } = crd.metadata
-  const metadata = { name, ...(creationTimestamp && { creationTimestamp }) }
   return {
     apiVersion: `${crdKind.group}/v1`,
     kind: crdKind.kind,
-    metadata,
+    metadata: toOriginMetadata(crd),
     json: toSortedJson(normalizeCrd(crd)),
   }
 }
@@ -110,7 +115,7 @@ function toPodSecurityLabels(namespace: KubeObject): Fields {
   return Object.fromEntries(listed.map(mode => [mode, formatLevel(policy[mode]).replace(/:latest$/, '')]))
 }
 
-export function* buildProfile(source: DriftSource): Steps<Profile> {
+export function* buildProfile(source: DriftSource, include: readonly DriftInclusion[] = []): Steps<Profile> {
   const reader = new DriftReader(source)
   // Start all large lists at once, and do not compute a result for each one that arrives.
   for (const kind of [crdKind, ...admissionKinds, ...rbacKinds, helmKind]) {
@@ -118,6 +123,12 @@ export function* buildProfile(source: DriftSource): Steps<Profile> {
     yield
   }
   const namespaces = reader.list(namespaceKind).items
+  const workloads = include.includes('applications')
+    ? workloadKinds.flatMap(kind => reader.listNamespaced({ ...kind, isReduced: true }))
+    : []
+  const roles = include.includes('roles')
+    ? ['Role', 'RoleBinding'].flatMap(kind => reader.listNamespaced({ group: rbacGroup, kind }))
+    : []
   if (reader.loadingKinds.size > 0)
     return { ...createUnknownProfile('Loading…', true), loadingKinds: [...reader.loadingKinds] }
   const subjects = [
@@ -141,6 +152,15 @@ export function* buildProfile(source: DriftSource): Steps<Profile> {
       }
     })),
     ...(yield* readRbacSubjects(reader)),
+    ...(yield* mapSteps(roles, object => toRoleSubject(reader, object))),
+    ...(yield* mapSteps(
+      workloads,
+      (object): Subject => ({
+        category: 'application',
+        part: reader.toPart(object, toImages),
+        workload: toWorkloadVersion(object),
+      }),
+    )),
   ]
   const labels = yield* mapSteps(
     namespaces,
@@ -155,7 +175,8 @@ export function* buildProfile(source: DriftSource): Steps<Profile> {
     resolveNamespaces: createNamespaceResolver(namespaces.map(toCatalogNamespace)),
     actionCache: new Map(),
     gaps: [...new Set(reader.gaps.values())],
-    getGap: kind => reader.getGap(kind),
+    readIn: [...reader.readIn.values()],
+    getGap: (kind, namespace) => reader.getGap(kind, namespace),
   }
 }
 
@@ -190,8 +211,23 @@ function* readRbacSubjects(reader: DriftReader): Steps<readonly Subject[]> {
       category: 'rbac',
       part: reader.toPart(binding, normalizeRoleBinding),
       isReleaseDefault: isUneditedDefault(binding),
-      effect: `binds ${formatNameList(listSubjects(binding), 2) || 'no subjects'} to ${textAt(binding, 'roleRef', 'name')}`,
+      effect: describeBinding(binding),
     }),
   )
   return [...roleSubjects, ...bindingSubjects]
+}
+
+function describeBinding(binding: KubeObject): string {
+  return `binds ${formatNameList(listSubjects(binding), 2) || 'no subjects'} to ${textAt(binding, 'roleRef', 'name')}`
+}
+
+function toRoleSubject(reader: DriftReader, object: KubeObject): Subject {
+  const isBinding = object.kind === 'RoleBinding'
+  return {
+    category: 'role',
+    part: reader.toPart(object, isBinding ? normalizeRoleBinding : normalizeRole),
+    isReleaseDefault:
+      ['kube-system', 'kube-public'].includes(identityOf(object).namespace) && isUneditedDefault(object),
+    ...(isBinding && { effect: describeBinding(object) }),
+  }
 }

@@ -50,9 +50,13 @@ export function normalizeRoleBinding(binding: KubeObject): Fields {
   const subjects = listAt(binding, 'subjects').map(subject => ({
     kind: textAt(subject, 'kind'),
     name: textAt(subject, 'name'),
-    ...(textAt(subject, 'kind') === 'ServiceAccount' && { namespace: textAt(subject, 'namespace') }),
+    ...(textAt(subject, 'kind') === 'ServiceAccount' && {
+      namespace: textAt(subject, 'namespace') || textAt(binding, 'metadata', 'namespace'),
+    }),
   }))
-  return { roleRef: { name: textAt(binding, 'roleRef', 'name') }, subjects: toSet(subjects) }
+  // Only a RoleBinding can refer to either kind.
+  const kind = binding.kind === 'RoleBinding' && { kind: textAt(binding, 'roleRef', 'kind') }
+  return { roleRef: { ...kind, name: textAt(binding, 'roleRef', 'name') }, subjects: toSet(subjects) }
 }
 
 /**
@@ -104,6 +108,7 @@ export function describeRbac(
   }
   const toRest = (content: Fields): Fields => ({
     role: at(content, 'roleRef', 'name'),
+    'roleRef.kind': at(content, 'roleRef', 'kind'),
     aggregationRule: content.aggregationRule,
   })
   return {

@@ -1,5 +1,6 @@
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import { getOrCreate } from '#shared/async/index.ts'
+import { notInSnapshotReason } from '#shared/errors/index.ts'
 import type { GroupKind } from '#shared/kinds/index.ts'
 import {
   type Fields,
@@ -13,9 +14,15 @@ import {
   type ResourceInfo,
   toRef,
 } from '#shared/kube/index.ts'
+import { readOrigin } from './origin.ts'
 import { type Part, toSortedJson } from './part.ts'
 
-export type DriftQuery = GroupKind & Partial<ObjectQuery> & { readonly labelSelector?: string }
+export type DriftQuery = GroupKind &
+  Partial<ObjectQuery> & {
+    readonly labelSelector?: string
+    /** Asks for the workloads of all namespaces, reduced by `reduceWorkload`. */
+    readonly isReduced?: boolean
+  }
 
 /** Helm releases are not API objects, so they have no group. */
 export const helmKind: GroupKind = { group: '', kind: 'HelmRelease' }
@@ -50,6 +57,8 @@ export class DriftReader {
   /** Messages by `group/kind`. */
   readonly gaps = new Map<string, string>()
   readonly loadingKinds = new Set<string>()
+  /** By `group/kind`: the namespaces that were listed completely, although the kind has a gap. */
+  readonly readIn = new Map<string, readonly string[]>()
   readonly #resources: ReadonlyMap<string, ResourceInfo>
 
   constructor(source: DriftSource) {
@@ -58,7 +67,10 @@ export class DriftReader {
   }
 
   list(query: DriftQuery): ListResult {
-    const list = this.source.read(query)
+    return this.#record(query, this.source.read(query))
+  }
+
+  #record(query: DriftQuery, list: ObjectListState): ListResult {
     if (list.state === 'loading') this.loadingKinds.add(query.kind)
     const isStale = list.state === 'known' && list.staleSince !== null
     const gap = isStale
@@ -71,9 +83,18 @@ export class DriftReader {
     return { items: isStale ? [] : itemsOf(list), gap }
   }
 
+  /** Lists a namespaced kind, and records the namespaces in which a partial list is conclusive. */
+  listNamespaced(query: DriftQuery): readonly KubeObject[] {
+    const list = this.#limitToExported(this.source.read(query), query)
+    if (list.state === 'known' && list.staleSince === null && list.readIn)
+      this.readIn.set(`${query.group}/${query.kind}`, list.readIn)
+    return this.#record(query, list).items
+  }
+
   /** Why an object of this kind may exist although it was not listed. Empty if the kind was listed completely. */
-  getGap({ group, kind }: GroupKind): string {
+  getGap({ group, kind }: GroupKind, namespace = ''): string {
     const key = `${group}/${kind}`
+    if (this.readIn.get(key)?.includes(namespace)) return ''
     if (this.gaps.has(key) || this.#resources.has(key) || group === '' || group.endsWith('.k8s.io'))
       return this.gaps.get(key) ?? ''
     const { failedGroups, mayLackCrds, assumeComplete } = this.source.servedApis
@@ -93,11 +114,22 @@ export class DriftReader {
     const part: Part = {
       link: { kind, namespace, name, ref: info ? toRef({ ...info, version }, namespace, name) : null },
       json: toJson(normalize(object)),
+      origin: readOrigin(object),
       ...(unmasked && { unmaskedJson: toJson(normalize(unmasked)) }),
     }
     // Discovery can add the kind while the source is being read, and the link is then incomplete.
     if (info !== undefined) cache.set(object, part)
     return part
+  }
+
+  /** An export counts as cluster-wide only if it spans namespaces and comes with the list of Namespaces. */
+  #limitToExported(list: ObjectListState, { kind }: GroupKind): ObjectListState {
+    const { mayLackCrds, assumeComplete } = this.source.servedApis
+    if (!mayLackCrds || assumeComplete || list.state !== 'known' || list.partialError) return list
+    const readIn = [...new Set(list.items.map(({ metadata }) => metadata.namespace ?? ''))]
+    if (readIn.length > 1 && this.source.read({ group: '', kind: 'Namespace' }).state === 'known') return list
+    const message = `The snapshot may not include the ${kind} objects of every namespace.`
+    return { ...list, readIn, partialError: { kind: 'gone', reason: notInSnapshotReason, message } }
   }
 
   #findGap(list: ObjectListState, { kind }: GroupKind): string {

@@ -1,6 +1,6 @@
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { Part } from './part.ts'
-import type { DriftCategory } from './types.ts'
+import type { DriftCategory, WorkloadVersion } from './types.ts'
 
 /** The objects of one role that belong to a policy. */
 export interface RelatedParts {
@@ -41,6 +41,7 @@ export interface Scope {
 export interface Subject {
   readonly category: DriftCategory
   readonly part: Part
+  readonly workload?: WorkloadVersion
   /** What the object grants, for a cluster that lacks it, such as `aggregated into view`. */
   readonly effect?: string
   /** For a webhook configuration: the lists that `part` sorts although their order has an effect. */

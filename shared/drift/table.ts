@@ -1,15 +1,22 @@
 import { pluralize } from '#shared/text/index.ts'
 import type { DriftCategory, DriftCell, DriftMatrix } from './types.ts'
+import { describeVersions } from './versions.ts'
 
 /** In display order. */
 export const driftCategories: Readonly<Record<DriftCategory, string>> = {
+  application: 'Applications',
   policy: 'Policies',
   webhook: 'Webhooks',
   podSecurity: 'Pod Security',
   crd: 'CRDs',
   helm: 'Helm releases',
   rbac: 'Cluster RBAC',
+  role: 'Namespace RBAC',
 }
+
+/** Shown with every comparison of applications. */
+export const notComparedNote =
+  'Not compared: ConfigMaps, Secrets, Services, Jobs, custom resources and other kinds. For workloads, only images are compared.'
 
 /** True for a difference that the user has not marked as expected. */
 export function isDrift({ state, isExpected }: DriftCell): boolean {
@@ -49,14 +56,23 @@ export function toDriftTable(
   { items }: DriftMatrix,
   names: readonly string[],
 ): readonly (readonly string[])[] {
+  // Without applications, the table keeps its released columns.
+  const hasVersions = items.some(({ versions }) => versions)
+  const versionTitles = hasVersions ? ['Application', ...names.map(name => `Version in ${name}`)] : []
   return [
-    ['Category', 'Kind', 'Namespace', 'Name', ...names.slice(1)],
-    ...items.map(({ category, object: { kind, namespace, name }, cells }) => [
+    ['Category', 'Kind', 'Namespace', 'Name', ...names.slice(1), ...versionTitles],
+    ...items.map(({ category, object: { kind, namespace, name }, cells, application, versions }) => [
       driftCategories[category],
       kind,
       namespace,
       name,
       ...cells.map(describeCell),
+      ...(hasVersions
+        ? [
+            application?.name ?? '',
+            ...(versions?.map(version => describeVersions([version])) ?? names.map(() => '')),
+          ]
+        : []),
     ]),
   ]
 }

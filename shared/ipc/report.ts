@@ -1,3 +1,4 @@
+import { driftInclusions } from '#shared/drift/types.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, noParams, z } from './schemas.ts'
 
@@ -12,7 +13,11 @@ export interface ReportState {
 export const report = {
   /** Builds one report. The first context is the reference for drift. Closing the stream cancels it. */
   'report.build': stateStream<ReportState>()(
-    z.strictObject({ contexts: z.array(contextId).min(1).max(100), format: z.enum(['markdown', 'html']) }),
+    z.strictObject({
+      contexts: z.array(contextId).min(1).max(100),
+      format: z.enum(['markdown', 'html']),
+      include: z.array(z.enum(driftInclusions)).readonly().optional(),
+    }),
     noParams,
   ),
   /** Saves a report or a CSV export as a new file. */

@@ -1,10 +1,12 @@
 /** Two real control planes get random differences, and `gatehouse drift` must report exactly the real ones. */
+
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { isEqual, textAt } from '#shared/kube/index.ts'
+import { createWorkload } from '#test/support/driftApplications.ts'
 import { type Cluster, startCluster, startOldServer } from '../cluster/harness/index.ts'
 import {
   applyEdits,
@@ -123,7 +125,11 @@ it('finds no drift between empty 1.31 and 1.36 servers, until a default is edite
   const old = await startOldServer()
   try {
     const clusters = { new: staging.kubeconfig, old: old.kubeconfig }
-    expect(await drift(clusters)).toMatchObject({ code: 0, items: [], incomplete: [] })
+    expect(await drift(clusters, '--include', 'applications', 'roles')).toMatchObject({
+      code: 0,
+      items: [],
+      incomplete: [],
+    })
     const append = async (object: string, path: string, value: object) => {
       const patch = JSON.stringify([{ op: 'add', path: `/${path}/-`, value }])
       expect(await old.kubectl(['patch', object, '--type=json', '-p', patch])).toMatchObject({ code: 0 })
@@ -224,4 +230,35 @@ it('reports unknown, never same or missing, for what a user cannot read', async 
   )
   expect(code).toBe(3)
   expect(incomplete.join()).toMatch(/viewer: .*customresourcedefinitions/)
+}, 120_000)
+
+it('compares the applications of a user who has one namespace', async () => {
+  const [rbac, metadata] = ['rbac.authorization.k8s.io', { namespace: 'default' }]
+  const rules = [{ apiGroups: ['apps'], resources: ['deployments'], verbs: ['list', 'watch'] }]
+  await createAll(staging, [
+    createWorkload('cart', 'cart:2', {}, metadata),
+    createWorkload('search', 'search:1', {}, metadata),
+    createWorkload('hidden', 'hidden:1', {}, { namespace: 'kube-public' }),
+  ])
+  await createAll(production, [
+    createWorkload('cart', 'cart:1', {}, metadata),
+    create(`${rbac}/v1`, 'Role', 'developer', { rules }, metadata),
+    create(
+      `${rbac}/v1`,
+      'RoleBinding',
+      'developer',
+      {
+        roleRef: { apiGroup: rbac, kind: 'Role', name: 'developer' },
+        subjects: [{ kind: 'User', name: 'developer' }],
+      },
+      metadata,
+    ),
+  ])
+  const clusters = { admin: staging.kubeconfig, developer: production.userKubeconfig('developer') }
+  const { items } = await drift(clusters, '--include', 'applications')
+  expect(
+    items
+      .filter(({ object }) => object.kind === 'Deployment')
+      .map(({ object, states }) => `${object.name} ${states.developer}`),
+  ).toEqual(['cart different', 'search missing', 'hidden unknown'])
 }, 120_000)

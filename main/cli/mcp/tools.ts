@@ -1,6 +1,8 @@
 /** The MCP tools. Each runs the command of the same name, and can set only the flags that are listed here. */
+
 import { z } from 'zod'
 import { maxErrorLength } from '#shared/admission/model/errorText.ts'
+import { driftInclusions } from '#shared/drift/types.ts'
 
 interface Tool {
   readonly description: string
@@ -100,7 +102,12 @@ export const tools: Readonly<Record<string, Tool>> = {
   },
   drift: {
     description: 'Compare the policies, webhooks, Pod Security, CRDs, Helm releases and RBAC of clusters.',
-    parameters: { namespace: namespaceFilter },
+    parameters: {
+      namespace: namespaceFilter,
+      include: z
+        .optional(z.array(z.enum(driftInclusions)))
+        .describe('Also compare the images and versions of applications, or Roles and RoleBindings'),
+    },
   },
 }
 

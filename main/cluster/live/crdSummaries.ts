@@ -1,6 +1,6 @@
-import { fieldsOf, type KubeObject, listAt, type ObjectListState } from '#shared/kube/index.ts'
-import { KindWatch, type KindWatchOptions } from './kindWatch.ts'
-import type { Sources } from './sources.ts'
+import { fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
+import type { KindWatchOptions } from './kindWatch.ts'
+import { ReducedObjectWatch } from './reducedObjects.ts'
 import { defineSummaryStore } from './summaryStore.ts'
 
 const group = 'apiextensions.k8s.io'
@@ -22,29 +22,8 @@ const withoutSchemas = defineSummaryStore<KubeObject>('objects', ({ object }) =>
 })
 
 /** Watches all CRDs but drops their schemas, which can be a megabyte each. */
-export class CrdSummaryWatch extends KindWatch<KubeObject> {
+export class CrdSummaryWatch extends ReducedObjectWatch {
   constructor(options: KindWatchOptions, storeFactory = withoutSchemas) {
     super(options, { group, kind, storeFactory })
-  }
-
-  /** Wraps `sources` so that unfiltered CRD queries are served from this watch. */
-  wrapSources(sources: Sources): Sources {
-    return {
-      ...sources,
-      readKind: (...query) =>
-        query[1] === kind && !query[2]?.fieldSelector ? this.#getResult() : sources.readKind(...query),
-    }
-  }
-
-  #getResult(): ObjectListState {
-    const { state, since, error } = this.getStatus()
-    if (state === 'loading' || state === 'notServed') return { state }
-    if (state === 'unreadable' && error !== null) return { state, error }
-    return {
-      state: 'known',
-      items: this.summaries,
-      staleSince: state === 'stale' ? since : null,
-      ...(state === 'live' && error && { partialError: error }),
-    }
   }
 }

@@ -11,6 +11,7 @@ export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveVie
 export { Loader, type LoadResult } from './loader.ts'
 export { missingKindState } from './loadState.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
+export { ReducedObjectWatch } from './reducedObjects.ts'
 export { waitForSettled } from './settled.ts'
 export { createSources, mapSources, type SnapshotChecks, type Sources, trackLoadingKinds } from './sources.ts'
 export * from './streamOperators.ts'

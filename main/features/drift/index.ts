@@ -1,10 +1,12 @@
 /** Compares open clusters with a reference. `shared/drift` computes the result from the watches opened here. */
+
 import type { Contexts } from '#main/cluster/api/index.ts'
 import { streamTask, waitForSettled } from '#main/cluster/live/index.ts'
 import { backgroundSlicer } from '#main/cluster/watch/index.ts'
-import { pause, type ReadonlyObservable } from '#shared/async/index.ts'
+import { getOrCreate, pause, type ReadonlyObservable } from '#shared/async/index.ts'
 import { formatDrift } from '#shared/drift/export.ts'
 import { buildMatrix, type Column, getSides } from '#shared/drift/matrix.ts'
+import type { DriftInclusion } from '#shared/drift/types.ts'
 import type { ContextEntry, HandlersOf, Settings, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { ProfileSet } from './profileSet.ts'
@@ -19,17 +21,21 @@ interface DriftDependencies extends ProfileDependencies {
 const debounceMs = 100
 
 export function createDriftHandlers(deps: DriftDependencies): HandlersOf<'drift'> {
-  const openProfile = createProfileStreams(deps)
+  const profileStreams = new Map<string, ReturnType<typeof createProfileStreams>>()
   const nameOf = (context: ContextId): string => deps.getContextEntry(context)?.label ?? context
   const watch = <Value>(
     contexts: readonly ContextId[],
+    include: readonly DriftInclusion[],
     notify: () => void,
     compute: (columns: readonly Column[]) => Value | Promise<Value>,
   ): StreamSource<unknown, Value> =>
     streamTask(notify, async (signal, publish) => {
       let changed = Promise.withResolvers<void>()
       const onChange = (): void => changed.resolve()
-      const profiles = new ProfileSet({ ...deps, open: openProfile }, onChange)
+      const open = getOrCreate(profileStreams, [...new Set(include)].sort().join(), () =>
+        createProfileStreams(deps, include),
+      )
+      const profiles = new ProfileSet({ ...deps, open }, onChange)
       let { expectedDrift } = deps.settings.value.get()
       const subscriptions = [
         deps.contexts.sessions.subscribe(onChange),
@@ -60,17 +66,17 @@ export function createDriftHandlers(deps: DriftDependencies): HandlersOf<'drift'
         profiles.close()
       }
     })
-  const watchMatrix: HandlersOf<'drift'>['drift.matrix'] = ({ contexts, ...options }, notify) =>
-    watch(contexts, notify, columns => backgroundSlicer.run(buildMatrix(columns, options)))
+  const watchMatrix: HandlersOf<'drift'>['drift.matrix'] = ({ contexts, include = [], ...options }, notify) =>
+    watch(contexts, include, notify, columns => backgroundSlicer.run(buildMatrix(columns, options)))
   return {
     'drift.matrix': watchMatrix,
-    'drift.sides': ({ reference, context, item }, notify) =>
-      watch([reference, context], notify, ([first, second]) =>
+    'drift.sides': ({ reference, context, item, include = [] }, notify) =>
+      watch([reference, context], include, notify, ([first, second]) =>
         first && second ? getSides(item, first, second) : [],
       ),
-    'drift.export': async ({ contexts, format }, signal) => {
+    'drift.export': async ({ contexts, format, include }, signal) => {
       const matrix = await waitForSettled(
-        notify => watchMatrix({ contexts, includeSame: false }, notify),
+        notify => watchMatrix({ contexts, include, includeSame: false }, notify),
         ({ isLoading }) => !isLoading,
         signal,
       )

@@ -14,6 +14,7 @@ import {
 import { backgroundSlicer, nameSelector } from '#main/cluster/watch/index.ts'
 import { maskSecrets } from '#main/platform/secrets/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
+import { toOriginMetadata } from '#shared/drift/origin.ts'
 import {
   buildProfile,
   createUnknownProfile,
@@ -22,7 +23,9 @@ import {
   reduceCrd,
 } from '#shared/drift/profile.ts'
 import { type DriftQuery, type DriftSource, helmKind } from '#shared/drift/reader.ts'
+import type { DriftInclusion } from '#shared/drift/types.ts'
 import { itemsOf, type KubeObject, type ObjectListState } from '#shared/kube/index.ts'
+import { watchWorkloads } from './workloadWatches.ts'
 
 export interface ProfileDependencies extends Omit<ViewDependencies, 'contexts'>, SnapshotChecks {
   releaseReader(view: LiveView): (sources: Sources) => ObjectListState
@@ -37,7 +40,7 @@ const crdStore = defineSummaryStore('objects', ({ object }) => {
   const reduced = reducedCrds.get(key) ?? reduceCrd(object)
   reducedCrds.set(key, reduced)
   // Parts are cached by object, so each cluster needs its own.
-  return { ...reduced, metadata: { ...reduced.metadata, name: object.metadata.name } }
+  return { ...reduced, metadata: { ...reduced.metadata, ...toOriginMetadata(object) } }
 })
 
 /** Above this number of parameters in a namespace, one watch of the namespace replaces the further ones. */
@@ -49,10 +52,12 @@ const refreshMs = 600_000
 /** Watches what drift compares in a cluster. All comparisons of the cluster share the result. */
 export function createProfileStreams(
   deps: ProfileDependencies,
+  include: readonly DriftInclusion[],
 ): StreamFactory<unknown, { readonly profile: Profile }> {
   return shareStream((api, notify) => {
     const view = new LiveView({ ...deps, api, notify, debounceMs: 250, refreshMs })
     const crds = view.register(new CrdSummaryWatch(view, crdStore))
+    const withWorkloads = include.includes('applications') ? watchWorkloads(view) : null
     const readReleases = deps.releaseReader(view)
     const maskedObjects = new WeakMap<KubeObject, KubeObject>()
     const originals = new WeakMap<KubeObject, KubeObject>()
@@ -71,11 +76,13 @@ export function createProfileStreams(
       const readObjects = createObjectReader(sources)
       const read = (query: DriftQuery): ObjectListState => {
         if (query.group === helmKind.group && query.kind === helmKind.kind) return readReleases(sources)
+        if (query.isReduced && withWorkloads)
+          return createObjectReader(deps.sourcesFor(api.context, withWorkloads(liveSources)))(query)
         const list = readObjects(query)
         if (list.state !== 'known') return list
         return { ...list, items: list.items.map(mask) }
       }
-      const profile = await readProfile(api, {
+      const profile = await readProfile(api, include, {
         ...sources,
         read,
         getUnmasked: object => originals.get(object),
@@ -89,11 +96,15 @@ export function createProfileStreams(
   })
 }
 
-async function readProfile(api: ApiClient, source: Omit<DriftSource, 'serverVersion'>): Promise<Profile> {
+async function readProfile(
+  api: ApiClient,
+  include: readonly DriftInclusion[],
+  source: Omit<DriftSource, 'serverVersion'>,
+): Promise<Profile> {
   const { phase, reason, serverVersion = '', snapshotError } = api.session.state.get()
   const { readAt, failures } = api.discovery.get()
   // The watches stay open while the connection is down.
-  const profile = await backgroundSlicer.run(buildProfile({ ...source, serverVersion }))
+  const profile = await backgroundSlicer.run(buildProfile({ ...source, serverVersion }, include))
   const error =
     (phase === 'ready' ? snapshotError : reason) ?? (readAt === 0 ? failures[0]?.error : undefined)
   if (error !== undefined && error !== snapshotError) return createUnknownProfile(error.message)

@@ -1,10 +1,12 @@
 /** One report for one or more clusters, built from the streams of the other features. */
+
 import type { Contexts } from '#main/cluster/api/index.ts'
 import { streamTask, waitForSettled } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/files/newFile.ts'
 import { type Clock, mapConcurrent } from '#shared/async/index.ts'
 import { getFinalHeadline, listIncomplete } from '#shared/drift/export.ts'
 import { toDriftTable } from '#shared/drift/table.ts'
+import type { DriftInclusion } from '#shared/drift/types.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry, HandlersOf, StreamSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -25,12 +27,12 @@ const incompleteNote = ' Incomplete: each section lists what could not be read o
 
 export function createReportHandlers(deps: ReportDependencies): HandlersOf<'report'> {
   return {
-    'report.build': ({ contexts, format }, notify) =>
+    'report.build': ({ contexts, format, include = [] }, notify) =>
       streamTask(notify, async (signal, publish) => {
         const time = new Date(deps.clock.now()).toISOString().slice(0, 16).replace('T', ' ')
         const total = contexts.length * Object.keys(sections).length + (contexts.length > 1 ? 1 : 0)
         let done = 0
-        const { blocks, incomplete } = await buildReport(deps, contexts, time, async readSection => {
+        const { blocks, incomplete } = await buildReport(deps, contexts, include, time, async readSection => {
           publish({ done, total })
           return runSection(deps.views, readSection, signal).finally(() => done++)
         })
@@ -71,6 +73,7 @@ async function runSection(views: Views, readSection: SectionReader, signal: Abor
 async function buildReport(
   deps: ReportDependencies,
   contexts: readonly ContextId[],
+  include: readonly DriftInclusion[],
   time: string,
   run: (readSection: SectionReader) => Promise<Section>,
 ): Promise<{ readonly blocks: readonly Block[]; readonly incomplete: readonly string[] }> {
@@ -86,7 +89,7 @@ async function buildReport(
     })
     return { name, results, source: describeSource(deps, context) }
   })
-  const drift = names.size < 2 ? null : await run(read => readDrift(read, names))
+  const drift = names.size < 2 ? null : await run(read => readDrift(read, names, include))
   const gaps = clusters.flatMap(({ name, results }) =>
     results.flatMap(({ gaps }) => gaps.map(gap => `${name}: ${gap}`)),
   )
@@ -114,8 +117,12 @@ function describeSource({ contexts, getContextEntry }: ReportDependencies, conte
   return `Context: ${name}. Server: ${server}. Version: ${serverVersion}. User: ${userName}.`
 }
 
-async function readDrift(read: Read, names: ReadonlyMap<ContextId, string>): Promise<Section> {
-  const params = { contexts: [...names.keys()], includeSame: false }
+async function readDrift(
+  read: Read,
+  names: ReadonlyMap<ContextId, string>,
+  include: readonly DriftInclusion[],
+): Promise<Section> {
+  const params = { contexts: [...names.keys()], include, includeSame: false }
   const matrix = await read('drift.matrix', params, ({ isLoading }) => !isLoading)
   const rows = toDriftTable(matrix, [...names.values()])
   const notes = [`${getFinalHeadline(matrix, names)}.`]

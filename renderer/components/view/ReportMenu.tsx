@@ -12,12 +12,15 @@ type ReportParams = ParamsOf<Contract['report.build']>
 const maxLength = 12_000_000
 
 /** Builds and saves one report for the contexts. The first is the reference for drift. */
-export function ReportMenu({ contexts }: { readonly contexts: readonly ContextId[] }): ReactNode {
+export function ReportMenu({
+  contexts,
+  include,
+}: { readonly contexts: readonly ContextId[] } & Pick<ReportParams, 'include'>): ReactNode {
   const [params, setParams] = useState<ReportParams | null>(null)
   const entries = (['html', 'markdown'] as const).map(format => ({
     id: format,
     label: format === 'html' ? 'HTML page…' : 'Markdown…',
-    run: () => setParams({ contexts: [...contexts], format }),
+    run: () => setParams({ contexts: [...contexts], format, ...(include && { include }) }),
   }))
   const trigger = <DropdownButton isDisabled={contexts.length === 0}>Report</DropdownButton>
   return (

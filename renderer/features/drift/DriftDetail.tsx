@@ -8,7 +8,7 @@ import { TryInClusterButton } from '#renderer/components/view/TryInClusterButton
 import { useContextLabels, useSettings, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { compare, type DiffNode, diffLines } from '#shared/diff/index.ts'
-import type { DriftCell, DriftItem, DriftSides } from '#shared/drift/types.ts'
+import { type DriftCell, type DriftItem, type DriftSides, driftInclusions } from '#shared/drift/types.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { type ContextId, namespacedName } from '#shared/kube/index.ts'
 import { toggleExpected } from './driftRows.ts'
@@ -81,7 +81,12 @@ function ObjectDiff({
   isLoading,
 }: CellProps & { readonly index: number }): ReactNode {
   const getLabel = useContextLabels()
-  const { value, error } = useStream('drift.sides', { reference, context, item: item.id })
+  const { value, error } = useStream('drift.sides', {
+    reference,
+    context,
+    item: item.id,
+    include: driftInclusions,
+  })
   const sides = error === null ? value?.[index] : undefined
   const rows = useMemo(() => sides && diffLines(compareSides(sides)), [sides])
   if (cell.state === 'same' && value?.length === 0 && !isLoading)

@@ -3,6 +3,7 @@ import { type SaveFormat, SaveMenu } from '#renderer/components/panels/SaveMenu.
 import { announceError, Button, copyText } from '#renderer/components/ui/index.ts'
 import { ReportMenu } from '#renderer/components/view/ReportMenu.tsx'
 import { engine } from '#renderer/platform/bridge/index.ts'
+import { driftInclusions } from '#shared/drift/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 const formats = [
@@ -13,7 +14,7 @@ const formats = [
 /** Exports the whole comparison, whatever the filters show. */
 export function DriftExport({ contexts }: { readonly contexts: readonly ContextId[] }): ReactNode {
   const getText = (format: 'csv' | 'markdown'): Promise<string> =>
-    engine.call('drift.export', { contexts: [...contexts], format })
+    engine.call('drift.export', { contexts: [...contexts], format, include: driftInclusions })
   const copy = (): void =>
     void getText('markdown').then(text => copyText(text, 'the comparison'), announceError)
   const saveFormats = formats.map(
@@ -27,7 +28,7 @@ export function DriftExport({ contexts }: { readonly contexts: readonly ContextI
     <div className="row push-right">
       <Button onPress={copy}>Copy Markdown</Button>
       <SaveMenu label="Save drift" formats={saveFormats} />
-      <ReportMenu contexts={contexts} />
+      <ReportMenu contexts={contexts} include={driftInclusions} />
     </div>
   )
 }

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { Button, EmptyState, NoMatches, Select, StatusIcon } from '#renderer/components/ui/index.ts'
 import { CaveatChip } from '#renderer/components/view/CaveatChip.tsx'
 import { toGap } from '#renderer/components/view/CaveatScope.tsx'
@@ -6,8 +6,8 @@ import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextLabels, useStream } from '#renderer/platform/live/index.ts'
-import { driftCategories, summarizeDrift } from '#shared/drift/table.ts'
-import type { DriftMatrix } from '#shared/drift/types.ts'
+import { driftCategories, notComparedNote, summarizeDrift } from '#shared/drift/table.ts'
+import { type DriftMatrix, driftInclusions } from '#shared/drift/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { DriftGrid, type DriftProps } from './DriftGrid.tsx'
@@ -22,18 +22,29 @@ interface DriftResultProps extends DriftProps {
 export function DriftResult({ skipped, closed, ...props }: DriftResultProps): ReactNode {
   const { contexts, params, onChange } = props
   const { includeSame, category, filter } = params
-  const { value, error } = useStream('drift.matrix', { contexts: [...contexts], includeSame })
+  const { value, error } = useStream('drift.matrix', {
+    contexts: [...contexts],
+    includeSame,
+    include: driftInclusions,
+  })
   const getLabel = useContextLabels()
   const matrix = error === null ? value : null
   const gaps = [...skipped, ...(matrix?.incomplete ?? [])]
   const incomplete = [...gaps, ...closed.map(context => ({ context, message: 'Not open.' }))]
   const verdict = matrix && summarizeDrift({ ...matrix, incomplete })
   const allItems = matrix?.items ?? []
-  const items = filterItems(allItems, params)
-  const categories = Object.entries(driftCategories).map(([id, title]) => ({
-    id,
-    label: `${title} (${allItems.filter(item => item.category === id).length})`,
-  }))
+  const items = useMemo(
+    () => filterItems(matrix?.items ?? [], { category, filter }),
+    [matrix, category, filter],
+  )
+  const categories = useMemo(
+    () =>
+      Object.entries(driftCategories).map(([id, title]) => ({
+        id,
+        label: `${title} (${filterItems(matrix?.items ?? [], { category: id, filter: '' }).length})`,
+      })),
+    [matrix],
+  )
   return (
     <>
       <div className={viewStyles.toolbar}>
@@ -70,6 +81,7 @@ export function DriftResult({ skipped, closed, ...props }: DriftResultProps): Re
           detail={`Compared ${pluralize(matrix.sameCount, 'object')} in ${pluralize(contexts.length, 'cluster')}.`}
         />
       )}
+      <p className="footnote-line">{notComparedNote}</p>
     </>
   )
 }

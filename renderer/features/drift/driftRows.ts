@@ -1,5 +1,6 @@
 import type { Mark } from '#renderer/components/matrix/Matrix.tsx'
 import type { DriftParams } from '#renderer/routing/index.ts'
+import { type DriftRow, foldItems } from '#shared/drift/rows.ts'
 import { describeCell, isDrift } from '#shared/drift/table.ts'
 import type { DriftCell, DriftItem } from '#shared/drift/types.ts'
 import type { Settings } from '#shared/ipc/index.ts'
@@ -16,18 +17,31 @@ export function getChosenContexts(
   return [...new Set([reference, ...(contexts.length > 0 ? contexts : members)])].filter(id => id !== '')
 }
 
+/** A category other than Applications lists its objects unfolded. */
 export function filterItems(
   items: readonly DriftItem[],
   { category, filter }: Pick<DriftParams, 'category' | 'filter'>,
-): readonly DriftItem[] {
+): readonly DriftRow[] {
   const terms = splitFilterTerms(filter)
-  const matchesText = ({ object, cells }: DriftItem): boolean => {
-    const text = [object.kind, namespacedName(object), ...cells.map(describeCell)].join('\n').toLowerCase()
+  const toText = ({ object, cells, versions = [], members = [] }: DriftRow): string =>
+    [
+      object.kind,
+      namespacedName(object),
+      ...cells.map(describeCell),
+      ...versions.flatMap(({ images }) => images),
+      ...members.map(toText),
+    ].join('\n')
+  const matchesText = (row: DriftRow): boolean => {
+    const text = toText(row).toLowerCase()
     return terms.every(term => text.includes(term))
   }
-  return items.filter(
+  return (category === '' || category === 'application' ? foldItems(items) : items).filter(
     item => (category === '' || item.category === category) && (terms.length === 0 || matchesText(item)),
   )
+}
+
+export function getKindLabel({ kind }: DriftItem['object']): string {
+  return kind === 'CustomResourceDefinition' ? 'CRD' : kind
 }
 
 export function getCellMark(cell: DriftCell): Mark {

@@ -6,6 +6,7 @@ import type { Page } from '@playwright/test'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { isolatedEnv } from '../../support/cli.ts'
+import { createApplicationsManifest } from '../../support/driftApplications.ts'
 import { readSavedSettings } from '../app.ts'
 import { openCaveats } from '../caveats.ts'
 import { replicaLimitYaml } from '../exampleClusters.ts'
@@ -269,4 +270,42 @@ test('shows how production differs from staging, and exports that', async ({ pag
     await expect(comparison).toContainText('kind: ClusterRole')
     await expect(comparison).not.toContainText('null')
   })
+})
+
+test('shows which version of an application runs in each cluster', async ({ page, open }) => {
+  const snapshots = await Promise.all(
+    ['staging', 'production'].map(async name => ({
+      id: `snapshot-${name}`,
+      paths: [await writeTestFile(name, createApplicationsManifest(name === 'staging'))],
+      assumeComplete: true,
+    })),
+  )
+  const clusterGroups = [{ name: 'shop', contexts: snapshots.map(({ id }) => id) }]
+  await open({ dataFolder: await createDataFolder({ snapshots, clusterGroups }) })
+  await page.getByRole('button', { name: 'Open shop' }).click()
+  await page.getByRole('tab', { name: 'Drift' }).click()
+  const grid = page.getByRole('grid', { name: 'Drift' })
+  const cellsOf = (name: string) => grid.getByRole('row', { name }).getByRole('gridcell')
+  const comparison = page.getByRole('region', { name: 'Comparison' })
+  await expect(cellsOf('shop/cart')).toHaveText(['3.1', '3.1'])
+  await expect(cellsOf('shop/checkout')).toHaveText(['2.0', 'Unfinished rollout to 2.0'])
+  await expect(cellsOf('shop/widgets')).toHaveText(['v1.5.0', /^v1.4.2 .*1 CRD/])
+  await expect(grid.getByRole('rowheader')).toHaveText([
+    /widgets/,
+    /developers RoleBinding/,
+    /checkout/,
+    /cart/,
+  ])
+  await expect(page.getByText(/^Not compared: .*ConfigMaps/)).toBeVisible()
+
+  await cellsOf('shop/widgets').last().click()
+  await expect(comparison.getByRole('link')).toHaveCount(4)
+  await expect(comparison).toContainText('registry.example.com/widgets:v1.4.2')
+  await expectAccessible(page)
+  await page.setViewportSize({ width: 1024, height: 700 })
+  await expect.poll(() => findLayoutProblems(page)).toEqual([])
+  await comparison.getByRole('button', { name: 'Mark as expected' }).click()
+  await expect(page.getByRole('heading', { name: / 1 of 7 objects differs$/ })).toBeVisible()
+  await comparison.getByRole('link', { name: 'manager', exact: true }).click()
+  await expect(comparison.getByRole('table', { name: 'Differences' })).toContainText('widgets:v1.4.2')
 })

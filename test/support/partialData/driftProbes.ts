@@ -4,7 +4,11 @@ import { toClaims } from './probeResult.ts'
 export const driftProbes: readonly Probe[] = [
   probe(
     'drift.matrix',
-    ({ reference, context }) => ({ contexts: [reference, context], includeSame: true }),
+    ({ reference, context }) => ({
+      contexts: [reference, context],
+      includeSame: true,
+      include: ['applications', 'roles'] as const,
+    }),
     ({ isLoading, items, incomplete }) =>
       !isLoading && {
         claims: toClaims(

@@ -117,7 +117,7 @@ async function compareClusters({ app, context, reference, manifest, folder }: Se
   const contexts = [reference, context]
   const { items } = await app.read(
     'drift.matrix',
-    { contexts, includeSame: false },
+    { contexts, includeSame: false, include: ['applications', 'roles'] },
     /^(?=.*different password).*"isLoading":false/,
   )
   for (const { id } of items.filter(({ object }) => object.name === name))
