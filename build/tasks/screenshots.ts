@@ -105,6 +105,7 @@ async function captureClusters(page: Page): Promise<void> {
   await grid
     .getByRole('row', { name: /replica-limit/ })
     .getByRole('gridcell')
+    .last()
     .click()
   await capture(page, 'drift')
 }

@@ -249,12 +249,12 @@ it('compares the applications of a user who has one namespace', async () => {
       'developer',
       {
         roleRef: { apiGroup: rbac, kind: 'Role', name: 'developer' },
-        subjects: [{ kind: 'User', name: 'developer' }],
+        subjects: [{ kind: 'User', name: 'viewer' }],
       },
       metadata,
     ),
   ])
-  const clusters = { admin: staging.kubeconfig, developer: production.userKubeconfig('developer') }
+  const clusters = { admin: staging.kubeconfig, developer: production.userKubeconfig('viewer') }
   const { items } = await drift(clusters, '--include', 'applications')
   expect(
     items

@@ -277,7 +277,7 @@ test('shows which version of an application runs in each cluster', async ({ page
     ['staging', 'production'].map(async name => ({
       id: `snapshot-${name}`,
       paths: [await writeTestFile(name, createApplicationsManifest(name === 'staging'))],
-      assumeComplete: true,
+      assumeComplete: true as const,
     })),
   )
   const clusterGroups = [{ name: 'shop', contexts: snapshots.map(({ id }) => id) }]
