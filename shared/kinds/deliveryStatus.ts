@@ -93,3 +93,9 @@ export function findRemediatedFailure(release: unknown): unknown {
     .map(type => conditionOf(release, type))
     .find(({ status }) => status === 'False')?.raw
 }
+
+/** The chart version of a HelmRelease's newest revision that did not fail. Flux lists the newest first. */
+export function getDeployedChartVersion(release: unknown): string {
+  const isDeployed = (entry: unknown): boolean => !/^(failed|pending|uninstall)/.test(textAt(entry, 'status'))
+  return textAt(listAt(release, 'status', 'history').find(isDeployed), 'chartVersion')
+}

@@ -62,6 +62,21 @@ test('a developer sees why a delivery fails, and retries it', async ({ page, clu
     )
   })
 
+  await test.step('marks a Ready Kustomization when its source starts to fail', async () => {
+    const patch = (name: string, body: object) =>
+      cluster.kubectl(['patch', name, '-n', 'shop', '--type=merge', '-p', JSON.stringify(body)])
+    const withReady = (status: string) => ({
+      observedGeneration: null,
+      conditions: [{ type: 'Ready', status }],
+    })
+    await patch('kustomization/frozen', { spec: { suspend: false }, status: withReady('True') })
+    await goTo(page, 'o/kustomize.toolkit.fluxcd.io/v1/kustomizations/shop/frozen')
+    const header = page.locator('header').filter({ has: page.getByRole('heading', { name: 'frozen' }) })
+    await expect(header).toContainText('Ready')
+    await patch('gitrepository/config', { status: withReady('False') })
+    await expect(header).toContainText('Source failing')
+  })
+
   await test.step('offers Sync only while no operation runs', async () => {
     await goTo(page, 'o/argoproj.io/v1alpha1/applications/shop/retrying')
     await expect(page.getByText('SyncRetrying')).toBeVisible()

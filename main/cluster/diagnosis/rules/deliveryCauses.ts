@@ -1,12 +1,6 @@
 /** Follows a Flux object to the source or dependency that holds it back. */
 
-import {
-  byId,
-  type GraphResource,
-  isUnhealthy,
-  type Link,
-  toLinkedObject,
-} from '#main/cluster/model/index.ts'
+import { byId, type GraphResource, isUnhealthy, toLinkedObject } from '#main/cluster/model/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import {
   createExplanation,
@@ -76,8 +70,7 @@ function followDependency(resource: GraphResource, context: RuleContext): GraphR
   if (missing !== undefined) return explainMissing(resource, missing)
   const dependencies = links.flatMap(link => model.find(link).resources)
   // A suspended dependency can still be Ready, so it counts only if Flux names it.
-  const isNamed = ({ namespace, name }: Link | GraphResource): boolean =>
-    message.includes(`'${namespace}/${name}'`)
+  const isNamed = ({ namespace, name }: GraphResource): boolean => message.includes(`'${namespace}/${name}'`)
   const blocker =
     dependencies.find(item => isNamed(item) && /^(degraded|suspended)$/.test(item.health.state ?? '')) ??
     dependencies.find(({ health }) => health.state === 'degraded') ??

@@ -111,7 +111,7 @@ function describeSync({ object, ref: { name } }: Target, prune: boolean): readon
   return [
     createConsequence(
       'info',
-      `Argo CD applies revision ${revision} of ${name} and runs its hooks. To deploy a newer commit, refresh the Application first.`,
+      `Argo CD applies revision ${revision} of ${name} and runs its hooks. The result of the last sync is cleared. To deploy a newer commit, refresh the Application first.`,
     ),
     prune ? pruning : createConsequence('info', `The sync of ${name} prunes nothing.`),
     ...warningIf(

@@ -1,6 +1,6 @@
 /** Converts a resource map to the graph component's model. */
 
-import type { GraphGroup, GraphHeader, GraphNode } from '#renderer/components/graph/model.ts'
+import type { GraphGroup, GraphHeader, GraphNode, GraphStatus } from '#renderer/components/graph/model.ts'
 import type { MapEdge, MapGroup, MapNode, MapOptions, ResourceMap, WorkloadCard } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { iconOf } from './icons.ts'
@@ -109,9 +109,9 @@ function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
   return {
     id: itemId(group, node.id),
     icon: iconOf(node.kind),
-    caption: joinParts(node.kind, node.sync ?? (status.text === '' ? '' : node.detail)),
+    caption: joinParts(node.kind, status.text === '' ? '' : node.detail),
     title: node.title,
-    status: status.text === '' ? { text: node.detail, tone: null } : status,
+    status: withSync(status.text === '' ? { text: node.detail, tone: null } : status, node),
     secondaryStatus: getSecondaryStatus(node, map),
     shape: node.type === 'stack' ? 'stacked' : node.type === 'object' ? undefined : 'dashed',
     isHighlighted: node.isMatch || node.isFocused,
@@ -148,3 +148,9 @@ function formatCardSummary({ podCount, services }: WorkloadCard): string {
 }
 
 const joinParts = (...parts: readonly string[]): string => parts.filter(Boolean).join(' · ')
+
+function withSync(status: GraphStatus, { sync }: MapNode): GraphStatus {
+  if (!sync || sync === status.text) return status
+  const tone = sync === 'OutOfSync' && status.tone !== 'bad' ? 'warning' : status.tone
+  return { text: joinParts(status.text, sync), tone }
+}

@@ -6,20 +6,14 @@ import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { formatClusterCommand } from '#shared/commands/index.ts'
 import type { ObjectPhase, ObjectState } from '#shared/ipc/index.ts'
-import {
-  applicationGroupId,
-  detectApplication,
-  healthLabel,
-  healthOf,
-  healthTone,
-  mainOwner,
-} from '#shared/kinds/index.ts'
+import { applicationGroupId, detectApplication, mainOwner } from '#shared/kinds/index.ts'
 import { OperationButtons } from '../OperationButtons.tsx'
 import { findKind, getInapplicableActions, getOperationActions } from '../operationActions.ts'
 import { getOutageActions } from '../outageActions.ts'
 import { usePermissions } from '../permissions.ts'
 import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
 import { useCurrentObject } from './currentObject.ts'
+import { HealthChip } from './HealthChip.tsx'
 import styles from './Object.module.css'
 import { ObjectLink } from './ObjectLink.tsx'
 
@@ -27,7 +21,6 @@ import { ObjectLink } from './ObjectLink.tsx'
 export function ObjectHeader({ state }: { readonly state: ObjectState }) {
   const { context, ref, object } = useCurrentObject()
   const contextEntry = useContextEntry(context)
-  const health = healthOf(object)
   const createdAt = Date.parse(String(object.metadata.creationTimestamp))
   return (
     <header className="page-header" data-context-color={contextEntry?.color ?? 0}>
@@ -52,9 +45,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
       </p>
       <div className="wrapping-row shrinkable">
         <h1 className="mono-text view-title shrinkable">{ref.name}</h1>
-        {healthLabel(health) !== '' && (
-          <Chip tone={healthTone(health.state) ?? undefined}>{healthLabel(health)}</Chip>
-        )}
+        <HealthChip />
         <PhaseChip status={state.status} />
         {!Number.isNaN(createdAt) && (
           <span className="hint-text">

@@ -2,7 +2,7 @@
 
 import { urlFor } from '#renderer/routing/index.ts'
 import type { Tone } from '#shared/ipc/index.ts'
-import { type Reference, referencesOf } from '#shared/kinds/index.ts'
+import { getDeployedChartVersion, type Reference, referencesOf } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { formatInline, summarizeGeneric } from './generic.ts'
 import {
@@ -107,10 +107,7 @@ export function summarizeFluxObject(object: KubeObject): Summary {
   const sources = references.filter(({ relation }) => relation === 'uses source')
   const inventory = references.filter(({ relation }) => relation === 'manages')
   const [release] = listAt(status, 'history')
-  const deployed = listAt(status, 'history').find(
-    item => !/^(failed|pending|uninstall)/.test(textAt(item, 'status')),
-  )
-  const appliedRevision = textAt(status, 'lastAppliedRevision') || textAt(deployed, 'chartVersion')
+  const appliedRevision = textAt(status, 'lastAppliedRevision') || getDeployedChartVersion(object)
   const attemptedRevision = textAt(status, 'lastAttemptedRevision')
   const isRemote = isSet(spec, 'kubeConfig')
   const releaseName = isRemote ? '' : textAt(release, 'name')
