@@ -7,8 +7,11 @@ import { formatDiff } from './diff.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
 import { forecastTimeoutMs, printImpact } from './impact.ts'
-import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
-import type { OpenedSource } from './session.ts'
+import { readInputFiles } from './input.ts'
+import { type ManifestOptions, planManifests, printProblems, withManifestOptions } from './manifests.ts'
+import { defaultNamespace } from './namespace.ts'
+import { assertFullyRendered, assertNotEncrypted } from './repository/strictInput.ts'
+import { type OpenedSource, withSource } from './session.ts'
 import { oneLine, printError } from './terminal.ts'
 
 interface ApplyOptions extends ManifestOptions {
@@ -40,7 +43,12 @@ async function apply(options: ApplyOptions): Promise<void> {
   const needsPrompt = !isDryRun && !options.yes
   if (needsPrompt && (options.filename?.includes('-') || !process.stdin.isTTY))
     throw new UsageError('Cannot prompt for confirmation. Use --yes to apply or --dry-run=server to preview.')
-  const succeeded = await withPlan(options, async (steps, plan, source) => {
+  const files = await readInputFiles(options)
+  assertNotEncrypted(files)
+  const succeeded = await withSource(options, async source => {
+    await assertFullyRendered(source, files, defaultNamespace(source, options.namespace))
+    const { plan, steps } = await planManifests(source, files, options)
+    steps.forEach(printProblems)
     if (needsPrompt) for (const line of steps.flatMap(formatDiff)) console.log(line)
     plan.consequences.forEach(printConsequence)
     for (const step of steps) if (step.problem === undefined) console.log(oneLine(formatPreview(step)))

@@ -25,16 +25,17 @@ import { asIndirect, indexObjects, indexSnapshot, type Locate, locateInput } fro
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, appendCommaSeparated, failOnOption, outputOption } from './flags.ts'
 import { printIncomplete } from './incomplete.ts'
-import {
-  hasInput,
-  type InputObject,
-  type InputOptions,
-  inputError,
-  readInputObjects,
-  withInputOptions,
-} from './input.ts'
+import { hasInput, type InputObject, type InputOptions, inputError, withInputOptions } from './input.ts'
 import { defaultNamespace } from './namespace.ts'
 import { printProgressLine } from './progress.ts'
+import { openCheckInput, withRepositoryOptions } from './repository/checkInput.ts'
+import {
+  addCoverage,
+  adjustExitCode,
+  type Coverage,
+  coverageToJson,
+  printCoverage,
+} from './repository/coverage.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
@@ -50,7 +51,7 @@ interface AuditOptions extends SourceOptions, InputOptions {
 const progressIntervalMs = 2000
 
 export function addAudit(program: Command): void {
-  withInputOptions(addSourceCommand(program, 'audit'))
+  withInputOptions(withRepositoryOptions(addSourceCommand(program, 'audit')))
     .description('evaluate admission policies against existing objects; use -f or -k to test draft policies')
     .option(
       '--policy <name>',
@@ -80,9 +81,21 @@ export function addAudit(program: Command): void {
 async function audit(options: AuditOptions): Promise<void> {
   if (options.compare && (options.failOn || !['text', 'json'].includes(options.output)))
     throw new UsageError('--compare supports only -o text and -o json, and cannot be used with --fail-on.')
-  const draft = hasInput(options) ? await readInputObjects(options) : undefined
-  const { view, engines, text } = await withSource(options, source => runAudit(source, options, draft))
-  if (view.comparison) return printComparison(view.comparison, view.assumptions, options.output)
+  const pending = hasInput(options) ? await openCheckInput(options, true) : undefined
+  const { view, engines, text, coverage } = await withSource(options, async source => {
+    const input = await pending?.(source, options.namespace.length === 1 ? (options.namespace[0] ?? '') : '')
+    const draft = input
+      ?.getObjects()
+      .filter(({ unknown, isImplicit }) => unknown === undefined && !isImplicit)
+    const draftCoverage = input && { ...input.coverage, checkedCount: draft?.length ?? 0 }
+    printCoverage(draftCoverage)
+    if (draft?.length === 0) throw new ExitError(adjustExitCode(3, draftCoverage))
+    return { ...(await runAudit(source, options, draft, draftCoverage)), coverage: draftCoverage }
+  })
+  if (view.comparison) {
+    printComparison(view.comparison, view.assumptions, options.output)
+    throw new ExitError(adjustExitCode(0, coverage))
+  }
   console.log(text.trimEnd())
   printIncomplete(view.gaps.map(({ message }) => message))
   const engineGaps = getEngineGaps(engines?.report)
@@ -94,9 +107,11 @@ async function audit(options: AuditOptions): Promise<void> {
     for (const assumption of view.assumptions) console.error(`assumption: ${oneLine(assumption)}`)
   const failOnEngines = options.failOnEngines === true && engines !== null
   const totals = failOnEngines ? mergeTotals(view.totals, engines.report.totals) : view.totals
-  if (reachesSeverity(totals, options.failOn)) throw new ExitError(1)
-  if (view.gaps.length > 0 || omissions.length > 0 || (failOnEngines && engineGaps.length > 0))
-    throw new ExitError(3)
+  const isIncomplete =
+    view.gaps.length > 0 || omissions.length > 0 || (failOnEngines && engineGaps.length > 0)
+  throw new ExitError(
+    adjustExitCode(reachesSeverity(totals, options.failOn) ? 1 : isIncomplete ? 3 : 0, coverage),
+  )
 }
 
 /** Serializes one object per line, so that an error's line number identifies the object. */
@@ -123,6 +138,7 @@ async function runAudit(
   source: OpenedSource,
   options: AuditOptions,
   draft: readonly InputObject[] | undefined,
+  coverage: Coverage | undefined,
 ): Promise<{ readonly view: AuditView; readonly engines: EngineResults | null; readonly text: string }> {
   const { engine, entry, api, signal } = source
   const session = new AuditSession(
@@ -168,9 +184,15 @@ async function runAudit(
       const findings = (await session.findings()).filter(finding => finding.engine === undefined)
       const report = { ...session.getCaveats(), ...engineOptions, findings, totals: view.totals }
       const locate = createFindingLocator(draft ?? [], await indexSnapshot(options.snapshot))
-      return { view, engines, text: formatReport(toAuditCheckReport(report, locate), options.output) }
+      return {
+        view,
+        engines,
+        text: formatReport(addCoverage(toAuditCheckReport(report, locate), coverage), options.output),
+      }
     }
-    return { view, engines, text: (await session.exportFile(options.output, signal, engineOptions)).text }
+    const { text } = await session.exportFile(options.output, signal, engineOptions)
+    const { input } = options.output === 'json' ? coverageToJson(coverage) : {}
+    return { view, engines, text: input ? JSON.stringify({ ...JSON.parse(text), input }, null, 2) : text }
   } finally {
     clearInterval(progressTimer)
     session.close()

@@ -5,29 +5,44 @@ import { printConsequence } from './consequences.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
-import { type ManifestOptions, withManifestOptions, withPlan } from './manifests.ts'
+import { type ManifestOptions, printProblems, withManifestOptions } from './manifests.ts'
+import { openCheckInput, withRepositoryOptions } from './repository/checkInput.ts'
+import { adjustExitCode, printCoverage } from './repository/coverage.ts'
+import { planInput } from './repository/planInput.ts'
+import { withSource } from './session.ts'
 import { oneLine } from './terminal.ts'
 
 /** The same exit codes as `kubectl diff`. */
 const exitCodes = { same: 0, different: 1, failed: 2 } as const
 
 export function addDiff(program: Command): void {
-  withManifestOptions(addSourceCommand(program, 'diff'))
+  withManifestOptions(withRepositoryOptions(addSourceCommand(program, 'diff')))
     .description('show what applying manifests would change, using a server-side dry run')
-    .addHelpText('after', '\nExit codes: 0 no differences, 1 differences found, 2 error.')
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 no differences, 1 differences found, 2 error, 3 none found but some objects not checked.',
+    )
     .action(async (options: ManifestOptions) => {
       throw new ExitError(await diff(options).catch(handleFailure))
     })
 }
 
 async function diff(options: ManifestOptions): Promise<number> {
-  return withPlan(options, async (steps, plan, source) => {
+  const pending = await openCheckInput(options, false)
+  return withSource(options, async source => {
+    const { plan, steps, coverage } = await planInput(
+      source,
+      await pending(source, options.namespace),
+      options,
+    )
+    steps.forEach(printProblems)
     const lines = steps.flatMap(formatDiff)
     if (lines.length > 0) console.log(lines.join('\n'))
-    plan.consequences.filter(({ revert }) => revert !== undefined).forEach(printConsequence)
-    await printImpact(source, plan)
+    plan?.consequences.filter(({ revert }) => revert !== undefined).forEach(printConsequence)
+    if (plan !== null) await printImpact(source, plan)
+    printCoverage(coverage)
     if (steps.some(step => step.problem !== undefined || step.isDryRunRejected)) return exitCodes.failed
-    return lines.length > 0 ? exitCodes.different : exitCodes.same
+    return adjustExitCode(lines.length > 0 ? exitCodes.different : exitCodes.same, coverage)
   })
 }
 

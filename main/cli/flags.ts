@@ -85,6 +85,7 @@ export function addSourceCommand(program: Command, name: string): Command {
     .command(name)
     .option('--snapshot <path...>', 'read a snapshot (files, folders or archives) instead of a cluster', [])
     .option('--assume-complete', assumeCompleteHelp)
+    .option('--cluster <name>', 'cluster to read, if a repository describes several')
 }
 
 /** The first format is the default. */

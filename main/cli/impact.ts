@@ -55,7 +55,10 @@ export async function printImpact(
 }
 
 /** The text that `plan`, `diff` and `apply` share. Empty if there is nothing to report. */
-export function formatForecast({ breaks, effects, notes, resolves }: Impact): readonly string[] {
+export function formatForecast(
+  { breaks, effects, notes, resolves }: Impact,
+  formatSource: (item: Break) => readonly string[] = () => [],
+): readonly string[] {
   const remarks = [
     ...effects.flatMap(formatEffect),
     ...notes.flatMap(({ title, detail }) => [
@@ -64,7 +67,10 @@ export function formatForecast({ breaks, effects, notes, resolves }: Impact): re
     ]),
     ...resolves.map(({ title }) => `Resolves: ${title}`),
   ]
-  return [...breaks.flatMap(formatBreak), ...(remarks.length > 0 ? ['', ...remarks] : [])].slice(1)
+  return [
+    ...breaks.flatMap(item => [...formatBreak(item), ...formatSource(item)]),
+    ...(remarks.length > 0 ? ['', ...remarks] : []),
+  ].slice(1)
 }
 
 function formatBreak(item: Break): readonly string[] {

@@ -4,6 +4,7 @@ import type { Command } from 'commander'
 import { globSync } from 'glob'
 import { formatFileError } from '#main/features/writes/text/filePlan.ts'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
+import type { Deployer, UnknownValues } from '#main/offline/repository/index.ts'
 import { formatLocalCommand, quoteArgument, shellOf } from '#shared/commands/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { findKindCaseError } from '#shared/kinds/index.ts'
@@ -24,6 +25,10 @@ export interface InputOptions {
 /** An object and the file that it came from. */
 export interface InputObject extends LocatedObject {
   readonly source: ManifestFile
+  readonly deployer?: Deployer | undefined
+  readonly unknown?: UnknownValues | undefined
+  /** A Namespace that its deployer creates without a manifest. */
+  readonly isImplicit?: boolean | undefined
 }
 
 export const noObjectsMessage = 'The input contains no objects.'
@@ -81,7 +86,7 @@ async function loadFiles(options: InputOptions): Promise<readonly ManifestFile[]
 }
 
 /** As in kubectl, a value may be a comma-separated list or a glob pattern. */
-function expandPath(path: string): readonly string[] {
+export function expandPath(path: string): readonly string[] {
   if (/^https?:\/\//.test(path))
     throw new UsageError('-f does not download URLs. Download the file, or pipe it into -f -.')
   if (existsSync(path)) return [path]
@@ -117,7 +122,11 @@ function getBuildHint({ file, text }: ManifestFile): string | undefined {
  * @throws UsageError for invalid or empty input
  */
 export async function readInputObjects(options: InputOptions): Promise<readonly InputObject[]> {
-  const files = await readInputFiles(options)
+  return parseInputFiles(await readInputFiles(options))
+}
+
+/** @throws UsageError for invalid or empty input */
+export function parseInputFiles(files: readonly ManifestFile[]): readonly InputObject[] {
   // `readInputFiles` checked the size, but expanding YAML aliases adds nodes, so check the limit again.
   let nodeCount = 0
   const objects = files.flatMap(source => {
@@ -142,6 +151,9 @@ export function inputError(
   message: string,
   field?: string,
 ): UsageError {
-  const position = findPathPosition(source.text, document, [...path, ...(field?.split('.') ?? [])])
+  const origin = source.locate?.(field)
+  const position = origin
+    ? { ...origin, column: 1 }
+    : findPathPosition(source.text, document, [...path, ...(field?.split('.') ?? [])])
   return new UsageError(formatFileError({ file: source.file, ...position, message }))
 }

@@ -5,6 +5,9 @@ import { decodeText } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 import { UsageError } from './exit.ts'
 
+/** The kustomization uses a file outside its folder. */
+export class LoadRestrictionError extends UsageError {}
+
 const builders = [
   ['kustomize', 'build'],
   ['kubectl', 'kustomize'],
@@ -32,7 +35,8 @@ export async function buildKustomization(folder: string): Promise<ManifestFile> 
         throw new UsageError(
           `The output of ${command} is larger than ${manifestLimits.bytes / 1e6} MB. Split the kustomization.`,
         )
-      throw new UsageError(`${command} failed:`, (stderr?.toString().trim() || message).split('\n'))
+      const Failure = stderr?.includes('security; file') ? LoadRestrictionError : UsageError
+      throw new Failure(`${command} failed:`, (stderr?.toString().trim() || message).split('\n'))
     }
   }
   throw new UsageError('-k needs kustomize or kubectl, and neither is in PATH. Install one of them.')

@@ -3,9 +3,9 @@ import { type FilesPlan, formatFileError } from '#main/features/writes/text/file
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { UsageError } from './exit.ts'
-import { type InputOptions, noObjectsMessage, readInputFiles, withInputOptions } from './input.ts'
+import { type InputOptions, noObjectsMessage, withInputOptions } from './input.ts'
 import { defaultNamespace, getNamespaceMismatchError, namespaceOption } from './namespace.ts'
-import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import type { OpenedSource, SourceOptions } from './session.ts'
 import { hangingIndent, oneLine } from './terminal.ts'
 
 export interface ManifestOptions extends SourceOptions, InputOptions {
@@ -27,27 +27,12 @@ export function withManifestOptions(command: Command): Command {
 
 const maxErrors = 20
 
-/**
- * Plans an apply of the input, prints the server's warnings and errors, and passes the plan to `run`.
- * @throws UsageError for invalid input, and any error from `withSource`
- */
-export async function withPlan<T>(
-  options: ManifestOptions,
-  run: (steps: FilesPlan['steps'], plan: Plan, source: OpenedSource) => Promise<T>,
-): Promise<T> {
-  const files = await readInputFiles(options)
-  return withSource(options, async source => {
-    const { plan, steps } = await planManifests(source, files, options)
-    for (const step of steps) printProblems(step)
-    return run(steps, plan, source)
-  })
-}
-
 /** @throws UsageError for invalid input */
 export async function planManifests(
   source: OpenedSource,
   files: readonly ManifestFile[],
   options: ManifestOptions,
+  method: 'apply' | 'overwrite' = 'apply',
 ): Promise<{ readonly plan: Plan; readonly steps: FilesPlan['steps'] }> {
   const { namespace, fieldManager: manager, forceConflicts: force } = options
   const filesPlan = await source.engine.writes.planFiles(
@@ -55,12 +40,15 @@ export async function planManifests(
     {
       context: source.entry.id,
       namespace: defaultNamespace(source, namespace),
-      method: {
-        type: 'apply',
-        manager: manager ?? 'gatehouse',
-        isManagerExplicit: manager !== undefined,
-        force,
-      },
+      method:
+        method === 'overwrite'
+          ? { type: method }
+          : {
+              type: 'apply',
+              manager: manager ?? 'gatehouse',
+              isManagerExplicit: manager !== undefined,
+              force,
+            },
       fieldValidation: 'Strict',
     },
     source.signal,
@@ -78,7 +66,8 @@ export async function planManifests(
   return { plan, steps }
 }
 
-function printProblems(step: FilesPlan['steps'][number]): void {
+/** Prints the server's warnings and errors. */
+export function printProblems(step: FilesPlan['steps'][number]): void {
   const { title, warnings, problem, conflicts } = step
   const withLocation = (message: string): string =>
     hangingIndent(formatFileError({ ...step, message: `${title}: ${message}` }))

@@ -6,9 +6,9 @@ import {
 } from '#main/features/admission/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import { type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { omitUndefined, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
-import { toTraceReport } from './ci/traceResults.ts'
+import { locateDenial, toTraceReport } from './ci/traceResults.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, appendValue, outputOption } from './flags.ts'
 import {
@@ -22,6 +22,17 @@ import {
 import { findKind, requireKind } from './kinds.ts'
 import { defaultNamespace, getNamespaceMismatchError, namespaceOption } from './namespace.ts'
 import { startProgress } from './progress.ts'
+import { openCheckInput, withRepositoryOptions } from './repository/checkInput.ts'
+import {
+  addCoverage,
+  adjustExitCode,
+  coverageToJson,
+  listGaps,
+  type NotChecked,
+  printCoverage,
+} from './repository/coverage.ts'
+import { describeMissingCrd, mayBeCustom, withoutExisting } from './repository/planInput.ts'
+import { getDeployingUser, withUnknownValues } from './repository/traceInput.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { formatTrace, type TracedRequest, tracesToJson } from './traceOutput.ts'
 import { buildTraceQuery, notServedError, type TraceQueryOptions, toUsageError } from './traceQuery.ts'
@@ -37,7 +48,7 @@ export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOpt
 const exitCodes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
 
 export function addTraceCommand(program: Command): void {
-  withInputOptions(addSourceCommand(program, 'trace'))
+  withInputOptions(withRepositoryOptions(addSourceCommand(program, 'trace')))
     .description('show how admission handles a request, step by step')
     .addOption(
       new Option(
@@ -81,37 +92,41 @@ async function trace(options: TraceOptions): Promise<void> {
     throw new UsageError('Standard input can be read only once. Use either -f - or --old -.')
   if (!hasInput(options) && options.resource === undefined)
     throw new UsageError('Specify objects with -f or -k, or use --resource and --name.')
-  const objects = hasInput(options) ? await readInputObjects(options) : [null]
-  if (options.old !== undefined && objects.length > 1)
-    throw new UsageError('--old requires a single input object, but the input contains several.')
+  const pending = hasInput(options) ? await openCheckInput(options, true) : undefined
   const oldJson = options.old === undefined ? undefined : await readOldObject(options.old)
-  const results = await withSource(options, async source => {
-    const { engine, api, signal } = source
-    const traceAll = async (batch: TraceBatch): Promise<readonly TracedRequest[]> => {
-      const completed: TracedRequest[] = []
-      const progress = startProgress('Tracing', objects.length)
-      try {
-        for (const input of objects) {
-          const isFirst = completed.length === 0
-          const result = await traceObject({ ...source, batch, isFirst }, input, oldJson, options)
-          // Makes the object visible to the traces of later input objects.
-          if (result.trace.verdict !== 'denied' && result.trace.status === null) batch.commit()
-          progress.update(completed.push(result))
-        }
-      } finally {
-        progress.end()
-      }
-      return completed
+  const { results, coverage } = await withSource(options, async source => {
+    const input = await pending?.(source, options.namespace)
+    const objects = input === undefined ? [null] : await withoutExisting(source, input.getObjects())
+    if (options.old !== undefined && objects.length > 1)
+      throw new UsageError('--old requires a single input object, but the input contains several.')
+    const { traced, withoutCrd } = await traceObjects(source, objects, oldJson, options)
+    const checkedCount = traced.filter(item => item.input?.unknown === undefined).length
+    return {
+      results: traced,
+      coverage: input && {
+        ...input.coverage,
+        checkedCount,
+        notChecked: [...input.coverage.notChecked, ...withoutCrd],
+      },
     }
-    if (objects.length > 1 && options.dryRun !== 'server')
-      return engine.traces.runBatch(api, signal, traceAll)
-    const batch = engine.traces.openBatch(api, { signal })
-    return traceAll(batch).finally(() => batch.close())
   })
-  if (isCiFormat(options.output))
-    console.log(formatReport(toTraceReport(results, objects, options.failOnPods), options.output))
-  else if (options.output === 'json') console.log(JSON.stringify(tracesToJson(results), null, 2))
+  if (isCiFormat(options.output)) {
+    const report = toTraceReport(
+      results,
+      results.map(({ input }) => input),
+      options.failOnPods,
+    )
+    console.log(formatReport(addCoverage(report, coverage), options.output))
+  } else if (options.output === 'json')
+    console.log(
+      JSON.stringify(
+        { ...tracesToJson(results, listGaps(coverage).length > 0), ...coverageToJson(coverage) },
+        null,
+        2,
+      ),
+    )
   else console.log(results.map(result => formatTrace(result, options.all)).join('\n\n'))
+  printCoverage(coverage)
   if (results.some(({ check }) => check?.reason === 'AlreadyExists'))
     console.error('note: To trace a change to an existing object, add --operation update.')
   const hasDeniedPods = results.some(({ trace }) => trace.pods?.verdict === 'denied')
@@ -120,7 +135,50 @@ async function trace(options: TraceOptions): Promise<void> {
   const traces = results.flatMap(({ trace }) =>
     options.failOnPods && trace.pods ? [trace, trace.pods] : [trace],
   )
-  throw new ExitError(getWorstExitCode(traces))
+  throw new ExitError(adjustExitCode(getWorstExitCode(traces), coverage))
+}
+
+interface TracedInput extends TracedRequest {
+  readonly input: InputObject | null
+}
+
+function traceObjects(
+  source: OpenedSource,
+  objects: readonly (InputObject | null)[],
+  oldJson: string | undefined,
+  options: TraceOptions,
+): Promise<{ readonly traced: readonly TracedInput[]; readonly withoutCrd: readonly NotChecked[] }> {
+  const { engine, api, signal } = source
+  const traceAll = async (batch: TraceBatch): ReturnType<typeof traceObjects> => {
+    const traced: TracedInput[] = []
+    const withoutCrd: NotChecked[] = []
+    const progress = startProgress('Tracing', objects.length)
+    try {
+      for (const input of objects) {
+        const batchSource = { ...source, batch, isFirst: traced.length === 0 }
+        const isOneOfMany = input !== null && (objects.length > 1 || input.deployer !== undefined)
+        if (
+          isOneOfMany &&
+          resolveResource(batchSource, input, options) === null &&
+          mayBeCustom(source, input.object)
+        ) {
+          withoutCrd.push(describeMissingCrd(input))
+          continue
+        }
+        const result = await traceObject(batchSource, input, oldJson, options)
+        // Makes the object visible to the traces of later input objects.
+        if (result.trace.verdict !== 'denied' && result.trace.status === null) batch.commit()
+        const position = input?.deployer && locateDenial(result.trace, input)
+        progress.update(traced.push({ ...result, input, position }))
+      }
+    } finally {
+      progress.end()
+    }
+    return { traced, withoutCrd }
+  }
+  if (objects.length > 1 && options.dryRun !== 'server') return engine.traces.runBatch(api, signal, traceAll)
+  const batch = engine.traces.openBatch(api, { signal })
+  return traceAll(batch).finally(() => batch.close())
 }
 
 async function readOldObject(path: string): Promise<string> {
@@ -152,10 +210,13 @@ async function traceObject(
   const info = resolveResource(source, input, options)
   if (info === null) throw notServedError(input, options, source.entry.origin === 'snapshot')
   const namespace = info.namespaced ? resolveNamespace(source, input, options.namespace) : ''
-  const query = buildTraceQuery(input, info, oldJson, { ...options, namespace })
+  // A snapshot rarely has the built-in roles that authorize a ServiceAccount.
+  const as = options.as ?? (input && source.entry.origin !== 'snapshot' ? getDeployingUser(input) : undefined)
+  const query = buildTraceQuery(input, info, oldJson, { ...options, namespace, ...omitUndefined({ as }) })
   try {
     const { request, trace } = await source.batch.trace(query, input?.object)
     const prediction = { request, trace, check: null, predicted: trace.verdict }
+    if (input?.unknown) return { ...prediction, trace: withUnknownValues(trace, input) }
     return options.dryRun === 'server' ? await withDryRun(source, query, prediction) : prediction
   } catch (error) {
     // Only invalid requests are usage errors. Other failures leave the verdict unknown.

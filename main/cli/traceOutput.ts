@@ -10,6 +10,7 @@ import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { PolicyOrigin, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunCheckResult } from '#shared/ipc/index.ts'
 import { apiVersionOf, formatPath, omitUndefined } from '#shared/kube/index.ts'
+import type { FilePosition } from '#shared/printing/results.ts'
 import { alignColumns } from './columns.ts'
 import { foldForbidden } from './incomplete.ts'
 import { indentLines, oneLine } from './terminal.ts'
@@ -26,12 +27,21 @@ export interface TracedRequest {
   readonly isDryRunSkipped?: true
   /** The verdict predicted before the dry run. */
   readonly predicted?: Trace['verdict']
+  /** The line to edit, for a denied object of a repository. */
+  readonly position?: FilePosition | undefined
 }
 
-/** Returns one trace for a single request, or a list for several. See docs/reference/output.md. */
-export function tracesToJson(results: readonly TracedRequest[]): unknown {
+/**
+ * Returns one trace for a single request, or a list for several. See docs/reference/output.md.
+ * @param hasGaps a part of the input was not checked, so no top-level verdict may say `allowed`
+ */
+export function tracesToJson(results: readonly TracedRequest[], hasGaps = false): object {
   const [first, ...others] = results
-  if (first !== undefined && others.length === 0) return requestToJson(first)
+  if (first !== undefined && others.length === 0)
+    return {
+      ...requestToJson(first),
+      ...(hasGaps && first.trace.verdict === 'allowed' && { verdict: 'incomplete' }),
+    }
   return { version: traceJsonVersion, traces: results.map(requestToJson) }
 }
 
@@ -51,6 +61,7 @@ function requestToJson(result: TracedRequest): object {
     version: traceJsonVersion,
     request: { operation, resource, kind, subresource, namespace, name, user },
     verdict: trace.verdict,
+    ...(result.position && { file: result.position.file, line: result.position.line }),
     status: trace.status,
     steps: trace.steps.map(stepToJson),
     warnings: trace.warnings,
@@ -146,6 +157,7 @@ function formatRequest(result: TracedRequest, showAll: boolean): string {
     `  ${formatVerdict(trace, check)}`,
     ...(trace.status === null ? [] : indentLines(trace.status.message)),
     ...formatDeniedBy(trace),
+    ...(result.position ? [`  File: ${result.position.file}:${result.position.line}`] : []),
     ...formatDryRunNote(result),
     ...formatPodSummary(result),
     ...formatSection('Differences from the prediction', check?.differences ?? []),

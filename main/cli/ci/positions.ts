@@ -28,6 +28,7 @@ function locateFile(paths: readonly string[]): FilePosition | undefined {
 export function locateInput(input: InputObject, field = ''): FilePosition | undefined {
   const { source, document, path, line } = input
   const { file, text, kustomization } = source
+  if (source.locate !== undefined) return source.locate(field)
   if (kustomization !== undefined)
     return locateFile(kustomizationNames.map(name => join(kustomization, name)))
   if (!isFile(file)) return locateFile(listHelmTemplates(input))

@@ -4,7 +4,7 @@ import { findPossibleDenial } from '#shared/admission/trace/possibleDenial.ts'
 import { getTemplateField } from '#shared/admission/trace/workloadPod.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
-import type { CheckReport, CheckResult } from '#shared/printing/results.ts'
+import type { CheckReport, CheckResult, FilePosition } from '#shared/printing/results.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { InputObject } from '../input.ts'
 import { formatVerdict, type TracedRequest } from '../traceOutput.ts'
@@ -48,6 +48,15 @@ export function toTraceReport(
     skipped: [...unchecked].map(kind => `Validation rules for ${kind} were not checked. Use a dry run.`),
     assumptions: [...new Set(traces.flatMap(({ assumptions }) => assumptions))],
   }
+}
+
+/** The line of the field for which an object or its Pods are denied. */
+export function locateDenial(trace: Trace, input: InputObject): FilePosition | undefined {
+  if (trace.verdict !== 'denied' && trace.pods?.verdict !== 'denied') return undefined
+  return locateInput(
+    input,
+    [...listIssues(trace), ...listPodIssues(trace, true)].find(({ level }) => level === 'error')?.field,
+  )
 }
 
 function listIssues(trace: Trace): readonly Issue[] {

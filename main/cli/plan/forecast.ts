@@ -1,16 +1,23 @@
 /** Turns the flags of `gatehouse plan` into one plan, and reads its forecast. */
 
+import { findResourceForObject } from '#main/features/admission/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
-import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import type { RejectedStep } from '#main/features/writes/types.ts'
+import { mapConcurrent, once } from '#shared/async/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { Impact, Operation, Plan } from '#shared/ipc/index.ts'
-import { type ObjectRef, type ResourceInfo, toRef } from '#shared/kube/index.ts'
+import { type KubeObject, type ObjectRef, type ResourceInfo, toRef } from '#shared/kube/index.ts'
+import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
+import { indexObjects, type Locate } from '../ci/positions.ts'
 import { UsageError } from '../exit.ts'
 import { forecastTimeoutMs, isSettled, readImpact } from '../impact.ts'
 import { findKind, requireKind } from '../kinds.ts'
-import { type ManifestOptions, planManifests } from '../manifests.ts'
+import type { ManifestOptions } from '../manifests.ts'
 import { defaultNamespace } from '../namespace.ts'
+import { isPartialSnapshot, readObject } from '../repository/access.ts'
+import type { CheckInput } from '../repository/checkInput.ts'
+import type { Coverage } from '../repository/coverage.ts'
+import { applyModeOf, planInput } from '../repository/planInput.ts'
 import type { OpenedSource } from '../session.ts'
 
 interface Deletion {
@@ -23,11 +30,31 @@ export interface ChangeOptions extends ManifestOptions {
   readonly drain?: readonly string[]
 }
 
+export interface Rejection extends RejectedStep {
+  readonly position?: FilePosition | undefined
+}
+
+export interface Remark {
+  readonly object: ResultObject
+  readonly code: string
+  readonly reason: string
+}
+
+export interface InputChanges {
+  readonly input: CheckInput
+  readonly method?: 'overwrite'
+  /** The objects that a deployer prunes. */
+  readonly deleted?: readonly KubeObject[]
+}
+
 export interface PlanResult {
   readonly plan: Plan
   readonly impact: Impact
   readonly changeCount: number
-  readonly rejections: readonly RejectedStep[]
+  readonly rejections: readonly Rejection[]
+  readonly remarks: readonly Remark[]
+  readonly coverage: Coverage | undefined
+  readonly locate: Locate
   readonly incomplete: readonly string[]
 }
 
@@ -37,6 +64,7 @@ interface Planning extends OpenedSource {
   readonly isPartial: boolean
   readonly rejections: RejectedStep[]
   readonly incomplete: string[]
+  coverage?: Coverage
 }
 
 const deletion: Operation = { type: 'delete', propagation: 'Background', grace: -1, preconditions: 'uid' }
@@ -53,19 +81,19 @@ const drain: Operation = {
 /** @throws UsageError for invalid input, or an object that does not exist */
 export async function forecastChanges(
   source: OpenedSource,
-  files: readonly ManifestFile[] | null,
+  changes: InputChanges | null,
   options: ChangeOptions,
 ): Promise<PlanResult> {
   const { engine, entry, api, signal } = source
   const planning: Planning = {
     ...source,
     namespace: defaultNamespace(source, options.namespace),
-    isPartial: entry.origin === 'snapshot' && !engine.snapshots.isComplete(entry.id),
+    isPartial: isPartialSnapshot(source),
     rejections: [],
     incomplete: [],
   }
   const { rejections, incomplete } = planning
-  const plan = await engine.writes.combine(entry.id, planChanges(planning, files, options), signal)
+  const plan = await engine.writes.combine(entry.id, planChanges(planning, changes, options), signal)
   const planned = engine.writes.getChanges(plan.id, [...plan.steps.keys()])
   for (const rejection of planned.rejections) {
     const isUndiscovered = api.discovery
@@ -79,8 +107,12 @@ export async function forecastChanges(
   const { snapshotError } = api.session.state.get()
   if (snapshotError) incomplete.push(snapshotError.message)
   if (!isSettled(impact)) incomplete.push('Timed out before all checks finished.')
+  const getLocator = once(() => indexObjects(changes?.input.getObjects() ?? []))
   return {
     plan,
+    remarks: [],
+    coverage: planning.coverage,
+    locate: object => getLocator()(object),
     impact,
     changeCount: planned.changes.length,
     rejections,
@@ -91,7 +123,7 @@ export async function forecastChanges(
 /** Deletions come first, so that an object that is deleted and applied is recreated. */
 async function* planChanges(
   planning: Planning,
-  files: readonly ManifestFile[] | null,
+  changes: InputChanges | null,
   options: ChangeOptions,
 ): AsyncGenerator<Plan> {
   const byKind = Map.groupBy(options.delete?.map(parseDeletion) ?? [], ({ type }) =>
@@ -107,10 +139,48 @@ async function* planChanges(
         deletions.map(({ name }) => name),
       ),
     )
-  if (files !== null) yield (await planManifests(planning, files, options)).plan
+  if (changes !== null) yield* planInputChanges(planning, changes, options)
   if (options.drain === undefined) return
   for (const node of await findTargets(planning, requireKind(planning, 'nodes', findKind), options.drain))
     yield* planOperation(planning, drain, [node])
+}
+
+async function* planInputChanges(
+  planning: Planning,
+  { input, method, deleted = [] }: InputChanges,
+  options: ChangeOptions,
+): AsyncGenerator<Plan> {
+  const recreated = input.coverage.isRendered
+    ? input.getObjects().filter(item => applyModeOf(item) === 'recreate')
+    : []
+  const objects = [...deleted, ...recreated.map(({ object }) => object as KubeObject)].filter(
+    ({ metadata }) => metadata.name,
+  )
+  const { resources } = planning.api.discovery.get()
+  for (const [info, group] of Map.groupBy(objects, object => findResourceForObject(resources, object, ''))) {
+    if (info === null) {
+      planning.incomplete.push(
+        `The deletion of ${group[0]?.kind} ${group[0]?.metadata.name} was not checked, because its kind is not served.`,
+      )
+      continue
+    }
+    const refs = group.map(({ metadata }) =>
+      toRef(info, info.namespaced ? (metadata.namespace ?? '') : '', metadata.name),
+    )
+    const found = await mapConcurrent(refs, 8, ref => readObject(planning, info, ref))
+    for (const ref of refs.filter((_, index) => found[index] === 'unknown'))
+      planning.incomplete.push(
+        `Could not read ${formatObjectName(info.kind, ref)}, so its deletion was not checked.`,
+      )
+    yield* planOperation(
+      planning,
+      deletion,
+      refs.filter((_, index) => typeof found[index] !== 'string'),
+    )
+  }
+  const { plan, coverage } = await planInput(planning, input, options, method)
+  planning.coverage = coverage
+  if (plan !== null) yield plan
 }
 
 function parseDeletion(text: string): Deletion {

@@ -7,22 +7,18 @@ import { apiVersionOf, formatPath } from '#shared/kube/index.ts'
 import {
   type CheckReport,
   type CheckResult,
+  type FilePosition,
   formatResultObject,
   type ResultObject,
 } from '#shared/printing/results.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { asIndirect, type Locate } from '../ci/positions.ts'
+import { asIndirect } from '../ci/positions.ts'
 import { breakLabels, formatForecast } from '../impact.ts'
 import { objectReference } from '../objectReference.ts'
 import { breakToJson, problemToJson } from '../problems.ts'
+import { coverageToJson, listGaps } from '../repository/coverage.ts'
 import { indentLines, oneLine } from '../terminal.ts'
-import type { PlanResult } from './forecast.ts'
-
-interface Remark {
-  readonly object: ResultObject
-  readonly code: string
-  readonly reason: string
-}
+import type { PlanResult, Rejection, Remark } from './forecast.ts'
 
 function toReference({ kind, ref }: ImpactObject): ResultObject {
   return { apiVersion: apiVersionOf(ref.resource), kind, namespace: ref.namespace, name: ref.name }
@@ -58,6 +54,7 @@ function listNotes(api: ApiClient, result: PlanResult): readonly Remark[] {
         reason: text,
       })),
     ),
+    ...result.remarks,
     ...listEffects(result, undefined),
     ...listEffects(result, 'resolves'),
   ]
@@ -73,8 +70,40 @@ const listDangers = ({ plan }: PlanResult): readonly Consequence[] =>
 const listReverts = ({ plan }: PlanResult): readonly Consequence[] =>
   plan.consequences.filter(({ revert }) => revert !== undefined)
 
+export const listIncomplete = ({ incomplete, coverage }: PlanResult): readonly string[] => [
+  ...incomplete,
+  ...listGaps(coverage),
+]
+
+const formatPosition = (position: FilePosition | undefined): readonly string[] =>
+  position === undefined ? [] : [`  File: ${position.file}:${position.line}`]
+
+const positionToJson = (position: FilePosition | undefined): object => ({
+  file: position?.file,
+  line: position?.line,
+})
+
+const locateRejection = (
+  { locate }: PlanResult,
+  { object, field, position }: Rejection,
+): FilePosition | undefined => position ?? locate({ ...object, field })
+
+/** The changed line or, if the change removes an object, the first object of the chain that has a file. */
+function locateBreak(api: ApiClient, { locate }: PlanResult, item: Break): FilePosition | undefined {
+  return (
+    locate(describeBreak(api, item).object) ??
+    asIndirect(
+      item.chain
+        .values()
+        .map(object => locate(objectReference(api, object)))
+        .find(Boolean),
+    )
+  )
+}
+
 function summarize(result: PlanResult): string {
-  const { impact, rejections, changeCount, incomplete } = result
+  const { impact, rejections, changeCount } = result
+  const incomplete = listIncomplete(result)
   const concernCount = countConcerns(impact) + listDangers(result).length
   let verdict = 'nothing breaks'
   if (impact.breaks.length > 0) verdict = pluralize(impact.breaks.length, 'new problem')
@@ -83,15 +112,18 @@ function summarize(result: PlanResult): string {
   return `Plan: ${pluralize(changeCount, 'change')}, ${rejections.length > 0 ? `${rejections.length} rejected, ` : ''}${verdict}`
 }
 
-export function formatPlanResult(result: PlanResult): string {
-  const { impact, rejections, incomplete } = result
+export function formatPlanResult(api: ApiClient, result: PlanResult): string {
+  const { impact, rejections, remarks } = result
+  const incomplete = listIncomplete(result)
   const sections = [
     [`${summarize(result)}${incomplete.length > 0 ? ' (incomplete)' : ''}`],
-    ...rejections.map(({ object, message }) => [
-      `Rejected: ${formatResultObject(object)}`,
-      ...indentLines(message),
+    ...rejections.map(item => [
+      `Rejected: ${formatResultObject(item.object)}`,
+      ...indentLines(item.message),
+      ...formatPosition(locateRejection(result, item)),
     ]),
-    formatForecast(impact),
+    formatForecast(impact, item => formatPosition(locateBreak(api, result, item))),
+    remarks.map(({ reason }) => `note: ${reason}`),
     [...listDangers(result), ...listReverts(result)].flatMap(({ severity, text, refs }) => [
       `${severity}: ${text}`,
       ...refs.map(item => `  ${formatResultObject(toReference(item))}`),
@@ -102,13 +134,21 @@ export function formatPlanResult(result: PlanResult): string {
 }
 
 export function planResultToJson(api: ApiClient, result: PlanResult): object {
-  const { impact, rejections, incomplete } = result
+  const { impact, rejections } = result
   return {
     version: 1,
     summary: summarize(result),
-    breaks: impact.breaks.map(item => breakToJson(api, item)),
+    breaks: impact.breaks.map(item => ({
+      ...breakToJson(api, item),
+      ...positionToJson(locateBreak(api, result, item)),
+    })),
     resolves: impact.resolves.map(problem => problemToJson(api, problem)),
-    rejections: rejections.map(({ object, message, field }) => ({ object, reason: message, field })),
+    rejections: rejections.map(item => ({
+      object: item.object,
+      reason: item.message,
+      field: item.field,
+      ...positionToJson(locateRejection(result, item)),
+    })),
     weakens: listEffects(result, 'weakens'),
     notes: listNotes(api, result),
     consequences: listDangers(result).map(({ text, refs }) => ({
@@ -117,12 +157,13 @@ export function planResultToJson(api: ApiClient, result: PlanResult): object {
     })),
     notPredicted: impact.notPredicted,
     assumptions: impact.assumptions,
-    incomplete,
+    incomplete: listIncomplete(result),
+    ...coverageToJson(result.coverage),
   }
 }
 
-export function toPlanReport(api: ApiClient, result: PlanResult, locate: Locate): CheckReport {
-  const { plan, impact, rejections, incomplete } = result
+export function toPlanReport(api: ApiClient, result: PlanResult): CheckReport {
+  const { plan, impact, rejections, incomplete, locate } = result
   // Code scanning needs a file for every result, also for an object that is not in the input.
   const firstApplied = plan.steps
     .values()
@@ -130,23 +171,29 @@ export function toPlanReport(api: ApiClient, result: PlanResult, locate: Locate)
     .find(Boolean)
   const toResult =
     (level: CheckResult['level'], label: string) =>
-    ({ object, code, reason }: Remark): CheckResult => ({
+    ({ object, code, reason, position }: Remark & Pick<CheckResult, 'position'>): CheckResult => ({
       rule: code,
       level,
       label,
       message: reason,
       object,
-      position: locate(object) ?? asIndirect(firstApplied ?? undefined),
+      position: position ?? locate(object) ?? asIndirect(firstApplied ?? undefined),
     })
   const results = [
     ...rejections
-      .map(({ object, field, message }) => ({
+      .map(({ object, field, message, position }) => ({
+        position,
         object: { ...object, field },
         code: 'rejected',
         reason: message,
       }))
       .map(toResult('error', 'Rejected')),
-    ...impact.breaks.map(item => toResult('error', breakLabels[item.when])(describeBreak(api, item))),
+    ...impact.breaks.map(item =>
+      toResult(
+        'error',
+        breakLabels[item.when],
+      )({ ...describeBreak(api, item), position: locateBreak(api, result, item) }),
+    ),
     ...listEffects(result, 'weakens').map(toResult('warning', 'Weakens')),
     ...listNotes(api, result).map(toResult('note', 'Note')),
     ...impact.resolves

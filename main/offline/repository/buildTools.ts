@@ -1,9 +1,8 @@
 /** Runs kustomize and helm on a private copy of the files that a build needs, never in the repository. */
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { dirname, join, sep } from 'node:path'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { withTempFolder } from '#main/platform/files/tempFolder.ts'
 import { findProgram, runProgram } from '#main/platform/programs/run.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { truncate } from '#shared/text/index.ts'
@@ -26,11 +25,6 @@ type Tool = 'kustomize' | 'kubectl' | 'helm'
 
 /** The subfolder that holds the copy. The tools run in its parent, where no version manager finds settings. */
 export const copyFolder = 'repository'
-
-const activeFolders = new Set<string>()
-process.once('exit', () => {
-  for (const folder of activeFolders) rmSync(folder, { recursive: true, force: true })
-})
 
 /** Remembers each build, so that two checkouts share the builds that did not change. */
 export class BuildTools {
@@ -67,11 +61,11 @@ export class BuildTools {
   }
 
   async #runInCopy(name: Tool, args: readonly string[], files: BuildFiles): Promise<string> {
-    const { env = process.env, tempFolder = tmpdir(), signal } = this.#options
+    const { env = process.env, tempFolder, signal } = this.#options
     const path = this.#find(name)
     if (path === null) throw missingToolError(name)
-    const cwd = createCopy(tempFolder, files)
-    try {
+    return withTempFolder(async cwd => {
+      writeCopy(join(cwd, copyFolder), files)
       const nowhere = join(cwd, 'none')
       const result = await runProgram(
         {
@@ -97,18 +91,12 @@ export class BuildTools {
       this.#outputBytes += result.stdout.length
       checkLimit('bytes', this.#outputBytes)
       return result.stdout
-    } finally {
-      await rm(cwd, { recursive: true, force: true, maxRetries: 3 })
-      activeFolders.delete(cwd)
-    }
+    }, tempFolder)
   }
 }
 
-function createCopy(parent: string, files: BuildFiles): string {
+function writeCopy(root: string, files: BuildFiles): void {
   try {
-    const folder = mkdtempSync(join(parent, 'gatehouse-build-'))
-    activeFolders.add(folder)
-    const root = join(folder, copyFolder)
     const created = new Set<string>()
     for (const [path, file] of files) {
       const target = join(root, path)
@@ -118,12 +106,11 @@ function createCopy(parent: string, files: BuildFiles): string {
       // Where names ignore case, one file must not replace another that was already checked.
       writeFileSync(target, typeof file === 'string' ? file : file.bytes, { flag: 'wx' })
     }
-    return folder
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     throw new BuildError(
       'refused',
-      `Cannot copy the files of the build to ${parent}${sep} (${code ?? message}).`,
+      `Cannot copy the files of the build to the temporary folder (${code ?? message}).`,
     )
   }
 }

@@ -80,14 +80,16 @@ export function* walk(
 export class DiskTree implements FileTree {
   readonly root: string
   readonly #displayRoot: string
+  readonly #excluded: string | undefined
   readonly #entries = new Map<string, TreeEntry | null>()
   readonly #folders = new Map<string, readonly TreeEntry[]>()
   readonly #files = new Map<string, SourceFile>()
   #entryCount = 0
   #byteCount = 0
 
-  /** @param root a real path */
-  constructor(root: string) {
+  /** Both are real paths. The excluded folder is not listed. */
+  constructor(root: string, excluded?: string) {
+    this.#excluded = excluded && toTreePath(root, excluded)
     this.root = root
     this.#displayRoot = toTreePath('.', root)
   }
@@ -124,6 +126,7 @@ export class DiskTree implements FileTree {
         .filter(({ name }) => name.toLowerCase() !== '.git')
         .sort((a, b) => (a.name < b.name ? -1 : 1))
         .map(entry => this.#toEntry(realPath, entry))
+        .filter(({ path }) => path !== this.#excluded)
     })
   }
 

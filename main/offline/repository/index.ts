@@ -1,6 +1,19 @@
 /** Reads a repository as the objects that each of its clusters receives. See docs/reference/repositories.md. */
 export { BuildTools } from './buildTools.ts'
+export { type ChangedObject, compareRenderings, type RenderingChanges } from './compare.ts'
+export { deploysObjects } from './delivery.ts'
+export { getApplyMode } from './lifecycle.ts'
 export { keyOf, readManifestFile } from './objects.ts'
 export { formatOmission } from './omissions.ts'
 export { chooseClusterReason, Repository } from './repository.ts'
-export type { ClusterAccess, Deployer, Omission, RenderedObject, Rendering, RenderOptions } from './types.ts'
+export { markEncrypted, sopsMarker } from './sops.ts'
+export type {
+  ClusterAccess,
+  Deployer,
+  Omission,
+  OmissionCode,
+  RenderedObject,
+  Rendering,
+  RenderOptions,
+  UnknownValues,
+} from './types.ts'

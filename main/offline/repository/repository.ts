@@ -1,8 +1,8 @@
-import { realpathSync } from 'node:fs'
-import { posix } from 'node:path'
+import { existsSync, realpathSync, statSync } from 'node:fs'
+import { dirname, join, posix, relative, sep } from 'node:path'
 import { AppError } from '#shared/errors/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { findRoot, type GitIdentity, readGitIdentity } from './checkout.ts'
+import { findRoot, readGitIdentity } from './checkout.ts'
 import { type ClusterBuilds, splitClusters } from './clusters.ts'
 import { deploysObjects, listDeliveryPaths } from './delivery.ts'
 import { DiskTree, isInFolder, joinPath, leavesTree, toTreePath } from './fileTree.ts'
@@ -18,8 +18,8 @@ export interface OpenOptions {
   readonly isRecursive?: boolean | undefined
   /** The top folder. Nothing outside it is read. */
   readonly root?: string | undefined
-  /** That of another checkout of the same repository. */
-  readonly identity?: GitIdentity | undefined
+  /** Another checkout, which is not read even if it is inside the folders. */
+  readonly exclude?: string | undefined
 }
 
 /** The `reason` of the error that asks for a cluster. Its `causes` are the names to choose from. */
@@ -39,6 +39,7 @@ function toRealPath(path: string): string {
 export class Repository {
   readonly #checkout: Checkout
   readonly #scan: Scan
+  readonly #isRecursive: boolean
 
   /** Groups folders by the repository that they are in. */
   static open(folders: readonly string[], options: OpenOptions = {}): readonly Repository[] {
@@ -47,15 +48,24 @@ export class Repository {
     return [...groups.values()].map(group => new Repository(group, options))
   }
 
-  constructor(folders: readonly string[], { isRecursive = true, root, identity }: OpenOptions = {}) {
-    const paths = folders.map(toRealPath)
-    const [first = toRealPath('.')] = paths
-    const top = root === undefined ? findRoot(first) : toRealPath(root)
-    const tree = new DiskTree(top ?? first)
-    const inputs = paths.map(path => toTreePath(tree.root, path))
+  /** @param head the checkout of which this one is the base */
+  constructor(paths: readonly string[], options: OpenOptions = {}, head?: Checkout) {
+    const { isRecursive = true, root, exclude } = options
+    const realPaths = paths.map(toRealPath)
+    const [first = toRealPath('.')] = realPaths
+    const folder = statSync(first).isDirectory() ? first : dirname(first)
+    const top = root === undefined ? findRoot(folder) : toRealPath(root)
+    const tree = new DiskTree(top ?? folder, exclude === undefined ? undefined : toRealPath(exclude))
+    const inputs = realPaths.map(path => toTreePath(tree.root, path))
     if (inputs.some(leavesTree))
-      throw inputError(`The folders must all be in ${tree.root}. Set --root to a folder that contains them.`)
-    this.#checkout = { tree, inputs, isWhole: top !== null, identity: identity ?? readGitIdentity(tree.root) }
+      throw inputError(`The input is not in ${tree.root}. Set --root to a folder that contains it.`)
+    this.#checkout = {
+      tree,
+      inputs,
+      isWhole: head?.isWhole ?? top !== null,
+      identity: head?.identity ?? readGitIdentity(tree.root),
+    }
+    this.#isRecursive = isRecursive
     try {
       this.#scan = scanCheckout(this.#checkout, isRecursive)
     } catch (error) {
@@ -63,12 +73,31 @@ export class Repository {
     }
   }
 
-  get root(): string {
-    return this.#checkout.tree.root
+  /** Opens the same input in an earlier checkout, given the input's path or the root there. */
+  openBase(path: string): Repository {
+    const {
+      tree,
+      inputs: [input = '.'],
+    } = this.#checkout
+    const given = toRealPath(path)
+    const isRoot = !given.endsWith(`${sep}${join(input)}`) && existsSync(join(given, input))
+    const target = isRoot ? join(given, input) : given
+    if (target === join(tree.root, input))
+      throw inputError('The base is the input itself. Give a checkout from before the change.')
+    if (statSync(target).isDirectory() !== (tree.find(input)?.type === 'folder'))
+      throw inputError('The base and the input must both be files, or both be folders.')
+    const parent = join(target, relative(input, '.'))
+    const root = isRoot ? given : join(parent, input) === target ? parent : undefined
+    return new Repository([target], { isRecursive: this.#isRecursive, root }, this.#checkout)
   }
 
-  get identity(): GitIdentity {
-    return this.#checkout.identity
+  /** The cluster's deliveries whose paths contain the selected folders. The path "." would match any repository. */
+  findDeliveries(access: ClusterAccess): readonly KubeObject[] {
+    const containsInput = (folder: string): boolean =>
+      this.#checkout.inputs.some(input => isInFolder(input, folder))
+    return this.#findOutsideDeliveries(access).filter(
+      object => !readsRoot(object) && findDeliveryFolders(this.#checkout, object).some(containsInput),
+    )
   }
 
   /** False for plain manifests that no delivery of the cluster reads. */
@@ -128,7 +157,7 @@ export class Repository {
       inputs.some(input => isInFolder(folder, input) || isInFolder(input, folder))
     return (access?.objects ?? []).filter(object => {
       // Any folder has the path ".", so that path counts only at the top of a checkout.
-      const isAnyFolder = !isWhole && listDeliveryPaths(object).every(path => joinPath(path) === '.')
+      const isAnyFolder = !isWhole && readsRoot(object)
       return (
         !isAnyFolder &&
         !defined.has(`${object.kind}/${object.metadata.name}`) &&
@@ -191,3 +220,6 @@ function chooseClusterError(names: readonly string[], given: string | undefined)
     causes: names,
   })
 }
+
+const readsRoot = (delivery: KubeObject): boolean =>
+  listDeliveryPaths(delivery).every(path => joinPath(path) === '.')

@@ -55,14 +55,20 @@ export function scanCheckout(checkout: Checkout, isRecursive: boolean): Scan {
     const name = posix.basename(folder)
     return isRecursive && !name.startsWith('.') && name !== 'node_modules'
   }
-  const files = [...new Set(inputs.flatMap(input => [...walk(tree, input, shouldEnter)]))]
+  const files = [
+    ...new Set(
+      inputs.flatMap(input =>
+        tree.find(input)?.type === 'file' ? input : [...walk(tree, input, shouldEnter)],
+      ),
+    ),
+  ]
   const charts = new Set(
     files.filter(path => posix.basename(path) === 'Chart.yaml').map(path => posix.dirname(path)),
   )
   const outsideCharts = files.filter(path => !isBelow(path, charts))
   const kustomizations = readKustomizations(checkout, outsideCharts)
   const manifests = outsideCharts.filter(
-    path => hasManifestExtension(path) && !posix.basename(path).startsWith('.'),
+    path => inputs.includes(path) || (hasManifestExtension(path) && !posix.basename(path).startsWith('.')),
   )
   const deliveries = manifests.flatMap(path =>
     readDeliveries(checkout, path).map(built => ({ ...built, path })),

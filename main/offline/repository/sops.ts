@@ -7,8 +7,9 @@ export const sopsMarker = 'ENC[AES256_GCM,'
 /** Valid for every type of Secret, including those that must hold JSON. */
 const placeholder = '{}'
 
-export const isEncrypted = (object: object): boolean =>
-  isMapping(fieldsOf(object).sops) && 'mac' in fieldsOf(fieldsOf(object).sops)
+/** A SopsSecret is stored encrypted, and decrypted by its operator. */
+export const isEncrypted = ({ kind, sops }: KubeObject): boolean =>
+  kind !== 'SopsSecret' && isMapping(sops) && 'mac' in sops
 
 /** A generator puts a whole encrypted file into one value. */
 const hasEncryptedFile = ({ kind, data }: KubeObject): boolean =>

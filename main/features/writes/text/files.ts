@@ -58,7 +58,8 @@ export async function joinFilesForEditing(
 async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker) {
   const parsed = []
   let totalNodes = 0
-  for (const { file, text, readError } of files) {
+  for (const source of files) {
+    const { file, text, readError } = source
     const { problems, objects, values, nodeCount } = await worker.run('read', [text])
     const errors =
       readError === undefined
@@ -69,7 +70,7 @@ async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker
       throw new AppError({ kind: 'badConfig', reason: 'TooLarge', message: new LimitError('nodes').message })
     const fileErrors = errors.map(({ line, column, message }) => ({ file, line, column, message }))
     const isUnreadable = readError !== undefined || values.includes(undefined)
-    parsed.push({ file, text, fileErrors, hasObjects: objects.length > 0, isUnreadable })
+    parsed.push({ ...source, fileErrors, hasObjects: objects.length > 0, isUnreadable })
     // Yield, because small files are parsed on this thread and there may be thousands.
     await setImmediate()
   }
@@ -80,17 +81,20 @@ async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker
 function concatFiles(files: readonly ManifestFile[]) {
   let combined = ''
   let lineCount = 0
-  const fileStarts = files.map(({ file, text }) => {
+  const fileStarts = files.map(({ file, text, locate }) => {
     const separator = combined === '' ? '' : '--- '
     const part = `${separator}# ${escapeHidden(file).replace(/\s/g, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`
     const lineOffset = lineCount + 1
     combined += part
     lineCount += countLineFeeds(part)
-    return { file, lineOffset }
+    return { file, lineOffset, locate }
   })
   const toFilePosition = ({ line, column } = { line: 1, column: 1 }): FilePosition => {
-    const { file = '', lineOffset = 0 } = fileStarts.findLast(start => start.lineOffset < line) ?? {}
-    return { file, line: line - lineOffset, column }
+    const { file = '', lineOffset = 0, locate } = fileStarts.findLast(start => start.lineOffset < line) ?? {}
+    const origin = locate?.()
+    return origin
+      ? { file: origin.file, line: origin.line, column: 1 }
+      : { file, line: line - lineOffset, column }
   }
   return { text: combined, toFilePosition }
 }

@@ -5,6 +5,7 @@ import { readUpTo } from '#main/cluster/api/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { decodeText, type FileEncoding } from '#shared/manifest/encoding.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
+import type { FilePosition } from '#shared/printing/results.ts'
 
 export interface ManifestFile {
   /** The file's path. */
@@ -15,6 +16,8 @@ export interface ManifestFile {
   readonly readError?: string
   /** The folder, if the text is the output of a Kustomize build. */
   readonly kustomization?: string
+  /** Set if the text is one built object. Finds the line that a field comes from. */
+  readonly locate?: (field?: string) => FilePosition | undefined
 }
 
 interface ReadOptions {

@@ -1,0 +1,180 @@
+/** Turns the difference between two renderings into the writes that their deployers would make. */
+
+import { createSchemaLookup, type SchemaLookup } from '#main/features/writes/plan/schemas.ts'
+import { getMergeSchema } from '#main/features/writes/work/jobs.ts'
+import {
+  type ChangedObject,
+  getApplyMode,
+  type RenderedObject,
+  type Rendering,
+  type RenderingChanges,
+} from '#main/offline/repository/index.ts'
+import { predictApply } from '#shared/apiserver/apply/predict.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
+import { at, toManifestRef, withoutManagedFields } from '#shared/kube/index.ts'
+import { formatResultObject } from '#shared/printing/results.ts'
+import { indexObjects } from '../ci/positions.ts'
+import type { SourceAccess } from '../repository/access.ts'
+import { fromObjects, toInputObject } from '../repository/checkInput.ts'
+import { fromOmission, type NotChecked } from '../repository/coverage.ts'
+import { readCurrent } from '../repository/planInput.ts'
+import type { OpenedSource } from '../session.ts'
+import {
+  type ChangeOptions,
+  forecastChanges,
+  type PlanResult,
+  type Rejection,
+  type Remark,
+} from './forecast.ts'
+
+export interface Commit {
+  readonly before: Rendering
+  readonly after: Rendering
+  readonly changes: RenderingChanges
+  /** Undefined without a cluster or snapshot. */
+  readonly access: SourceAccess | undefined
+}
+
+export async function forecastCommit(
+  source: OpenedSource,
+  commit: Commit,
+  options: ChangeOptions,
+): Promise<PlanResult> {
+  const { after, changes, access } = commit
+  const getSchema = createSchemaLookup(source.api)
+  const merged = await mapConcurrent(changes.changed, 8, item => mergeWithCurrent(source, item, getSchema))
+  const references = await checkReferences(source, commit)
+  const omissions = changes.omissions.map(fromOmission)
+  const input = fromObjects(merged.map(toInputObject), {
+    cluster: after.cluster,
+    isRendered: true,
+    checkedCount: changes.deleted.length,
+    unchangedCount: changes.unchangedCount,
+    notChecked: [
+      ...omissions.filter(({ code }) => code !== 'buildFailed'),
+      ...references.notChecked,
+      ...changes.existingOmissions
+        .map(fromOmission)
+        .map(item => ({ ...item, reason: `Unchanged. ${item.reason}`, isNote: true })),
+    ],
+    skipped: after.skipped,
+    assumptions: [
+      ...(access?.assumptions ?? [
+        'The cluster has the objects of the base, and no other policies or objects.',
+      ]),
+      ...after.assumptions,
+    ],
+  })
+  const result = await forecastChanges(
+    source,
+    { input, method: 'overwrite', deleted: changes.deleted.map(({ object }) => object) },
+    options,
+  )
+  const failures = omissions.flatMap(({ code, object, reason, position }) =>
+    code === 'buildFailed' ? { object, message: reason, position } : [],
+  )
+  return {
+    ...result,
+    // A commit is what the deployer applies, so nothing reverts it.
+    plan: {
+      ...result.plan,
+      consequences: result.plan.consequences.filter(({ revert }) => revert === undefined),
+    },
+    rejections: [...failures, ...references.rejections, ...result.rejections],
+    remarks: listRemarks(changes),
+    locate: indexObjects(after.objects.map(toInputObject)),
+  }
+}
+
+/**
+ * The object after the deployer has applied it. The base shows which fields the commit removes, which managedFields
+ * do not with a client-side apply or in a snapshot.
+ */
+async function mergeWithCurrent(
+  source: OpenedSource,
+  item: ChangedObject,
+  getSchema: SchemaLookup,
+): Promise<RenderedObject> {
+  const current =
+    item.unknown?.scope === 'object' || getApplyMode(item) === 'recreate'
+      ? 'absent'
+      : await readCurrent(source, item.object)
+  if (typeof current === 'string') return item
+  const request = {
+    schema: getMergeSchema(await getSchema(item.object)),
+    manager: 'base',
+    now: '',
+    force: true,
+  }
+  const applied = { ...(item.base ?? item).object, apiVersion: item.object.apiVersion }
+  const { managedFields = [] } = predictApply({ ...request, live: null, applied }).object.metadata
+  const live = { ...current, metadata: { ...current.metadata, managedFields } }
+  const {
+    metadata: { resourceVersion: _version, ...metadata },
+    ...object
+  } = withoutManagedFields(predictApply({ ...request, live, applied: item.object }).object)
+  return { ...item, object: { ...object, metadata } }
+}
+
+async function checkReferences(
+  source: OpenedSource,
+  { changes, access }: Commit,
+): Promise<{ readonly rejections: readonly Rejection[]; readonly notChecked: readonly NotChecked[] }> {
+  const toLabels = (items: readonly RenderedObject[]): ReadonlySet<string> =>
+    new Set(items.map(({ object }) => formatResultObject(toManifestRef(object))))
+  const deleted = toLabels(changes.deleted)
+  const isOffline = source.entry.origin === 'snapshot'
+  const rejections: Rejection[] = []
+  const notChecked: NotChecked[] = []
+  for (const { from, field, to } of changes.missingReferences) {
+    const label = formatResultObject(to)
+    const found = deleted.has(label) ? 'absent' : ((await access?.get(to)) ?? 'unknown')
+    if (typeof found !== 'string') continue
+    const object = toManifestRef(from.object)
+    const position = from.locate(field)
+    // Secrets are often created outside Git, and a build that failed may be what defines the object.
+    const mayExist =
+      !isOffline || to.kind === 'Secret' || changes.omissions.some(({ code }) => code === 'buildFailed')
+    if (found === 'unknown' && mayExist)
+      notChecked.push({
+        code: 'unknownValue',
+        object,
+        position,
+        reason: `It needs ${label}, which the repository does not define.`,
+      })
+    else
+      rejections.push({
+        object,
+        field,
+        position,
+        message: `It needs ${label}, which ${deleted.has(label) ? 'this change deletes' : 'does not exist'}.`,
+      })
+  }
+  return { rejections, notChecked }
+}
+
+function listRemarks({ changed, deleted, orphaned }: RenderingChanges): readonly Remark[] {
+  const toRemark = ({ object }: Pick<RenderedObject, 'object'>, code: string, text: string): Remark => ({
+    object: toManifestRef(object),
+    code,
+    reason: `${formatResultObject(toManifestRef(object))} ${text}.`,
+  })
+  const deliveries = new Map([...deleted, ...changed].map(({ deployer }) => [deployer.id, deployer.delivery]))
+  return [
+    ...deleted.map(item =>
+      toRemark(item, 'pruned', `will be deleted by ${item.deployer.delivery ? item.deployer.id : 'Helm'}`),
+    ),
+    ...orphaned.map(item =>
+      toRemark(
+        item,
+        'orphaned',
+        'is removed from the repository, but stays in the cluster, because nothing is known to prune it',
+      ),
+    ),
+    ...[...deliveries.values()].flatMap(object =>
+      object !== null && at(object, 'spec', 'suspend') === true
+        ? toRemark({ object }, 'suspended', 'is suspended, so its changes take effect when it is resumed')
+        : [],
+    ),
+  ]
+}

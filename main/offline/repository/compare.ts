@@ -1,0 +1,196 @@
+/** What a commit changes in one cluster. */
+
+import {
+  deliveryKindOf,
+  type FluxReference,
+  getArgoSources,
+  getFluxDependencies,
+  getFluxSource,
+} from '#shared/kinds/index.ts'
+import { isEqual, isSet, toManifestRef } from '#shared/kube/index.ts'
+import { formatResultObject } from '#shared/printing/results.ts'
+import { deploysObjects, listDataReferences } from './delivery.ts'
+import { deletesObjects, getApplyMode, isKept } from './lifecycle.ts'
+import { keyOf } from './objects.ts'
+import type { Deployer, Omission, RenderedObject, Rendering } from './types.ts'
+
+export interface ChangedObject extends RenderedObject {
+  readonly base: RenderedObject | undefined
+}
+
+export interface MissingReference {
+  readonly from: RenderedObject
+  readonly field: string
+  readonly to: FluxReference
+}
+
+export interface RenderingChanges {
+  readonly changed: readonly ChangedObject[]
+  readonly unchangedCount: number
+  /** Removed from the repository, and then from the cluster. */
+  readonly deleted: readonly RenderedObject[]
+  /** Removed from the repository, but not from the cluster. */
+  readonly orphaned: readonly RenderedObject[]
+  /** The omissions that the commit adds or affects. */
+  readonly omissions: readonly Omission[]
+  readonly existingOmissions: readonly Omission[]
+  /** References of deliveries that the repository no longer resolves. The cluster may still have the objects. */
+  readonly missingReferences: readonly MissingReference[]
+}
+
+export function compareRenderings(base: Rendering, head: Rendering): RenderingChanges {
+  const before = new Map(base.objects.map(item => [keyOf(item.object), item]))
+  const after = new Set(
+    head.objects.flatMap(({ object, isImplicit }) =>
+      isImplicit && !before.get(keyOf(object))?.isImplicit ? [] : keyOf(object),
+    ),
+  )
+  const changed = head.objects
+    .map(item => ({ ...item, base: before.get(keyOf(item.object)) }))
+    .filter(
+      item =>
+        getApplyMode(item) !== 'never' &&
+        (!isEqual(item.object, item.base?.object) || item.unknown?.digest !== item.base?.unknown?.digest),
+    )
+  const omissions = compareOmissions(base, head)
+  const removals = new Removals(base, head, omissions.omissions)
+  const removed = base.objects.filter(({ object, isImplicit }) => !isImplicit && !after.has(keyOf(object)))
+  const known = new Set(listMissingReferences(base).map(({ to }) => formatResultObject(to)))
+  const remaining = new Set(head.omissions.map(omissionKey))
+  // What was never rendered cannot be forecast when it is removed, either.
+  const removedOmissions = base.omissions
+    .filter(
+      item =>
+        ['remote', 'unsupported', 'missingTool', 'refused'].includes(item.code) &&
+        !remaining.has(omissionKey(item)),
+    )
+    .filter(({ deployer }) => ['prune', 'delete'].includes(removals.ofDeployer(deployer)))
+    .map(
+      (item): Omission => ({
+        ...item,
+        code: 'remote',
+        position: undefined,
+        message: 'The change may delete objects that it deployed, which Gatehouse could not render.',
+      }),
+    )
+  return {
+    changed,
+    unchangedCount: head.objects.length - changed.length,
+    deleted: removed.filter(item => removals.ofObject(item) === 'deleted'),
+    orphaned: removed.filter(item => removals.ofObject(item) === 'orphaned'),
+    omissions: [...omissions.omissions, ...removedOmissions],
+    existingOmissions: omissions.existingOmissions,
+    missingReferences: listMissingReferences(head).filter(({ to }) => !known.has(formatResultObject(to))),
+  }
+}
+
+const omissionKey = ({ deployer, message }: Omission): string => `${deployer.id}\0${message}`
+
+function compareOmissions(
+  base: Rendering,
+  head: Rendering,
+): Pick<RenderingChanges, 'omissions' | 'existingOmissions'> {
+  const before = Map.groupBy(base.omissions, omissionKey)
+  const rendered = new Set(base.objects.map(({ deployer }) => deployer.id))
+  const sourceOf = (deployer: Deployer | undefined): unknown => [
+    getFluxSource(deployer?.delivery),
+    getArgoSources(deployer?.delivery).map(({ repoURL }) => repoURL),
+  ]
+  // Without the tool, the deliveries inside a build are not found, so nothing shows what the commit affects.
+  const isExisting = (item: Omission): boolean =>
+    item.code !== 'missingTool' &&
+    before.get(omissionKey(item))?.some(({ digest }) => digest === item.digest) === true
+  const omissions = head.omissions
+    .filter(item => !isExisting(item))
+    .map((item): Omission => {
+      const { code, deployer, message } = item
+      if (code === 'buildFailed' && before.has(omissionKey(item)))
+        return {
+          ...item,
+          code: 'unsupported',
+          message: `Its files changed, but it already failed to build before. ${message}`,
+        }
+      const hadPath =
+        rendered.has(deployer.id) &&
+        isEqual(sourceOf(deployer), sourceOf(base.deployers.find(({ id }) => id === deployer.id)))
+      return code === 'missingPath' && hadPath ? { ...item, code: 'buildFailed' } : item
+    })
+  return { omissions, existingOmissions: head.omissions.filter(isExisting) }
+}
+
+/** Decides what happens to the objects that only the base has. */
+class Removals {
+  readonly #baseDeliveries: ReadonlyMap<string, RenderedObject>
+  readonly #headDeployers: ReadonlyMap<string, Deployer>
+  readonly #failed: ReadonlySet<string>
+
+  constructor(base: Rendering, head: Rendering, omissions: readonly Omission[]) {
+    this.#baseDeliveries = new Map(
+      base.objects
+        .filter(({ object }) => deploysObjects(object))
+        .map(item => [formatResultObject(toManifestRef(item.object)), item]),
+    )
+    this.#headDeployers = new Map(head.deployers.map(deployer => [deployer.id, deployer]))
+    const rendered = new Set(
+      head.objects.flatMap(({ deployer, isImplicit }) => (isImplicit ? [] : deployer.id)),
+    )
+    this.#failed = new Set(
+      omissions.flatMap(({ code, deployer }) =>
+        code === 'buildFailed' || !rendered.has(deployer.id) ? deployer.id : [],
+      ),
+    )
+  }
+
+  /** `unknown` if a build failed, which is reported instead. */
+  ofObject(item: RenderedObject, visited: readonly string[] = []): 'deleted' | 'orphaned' | 'unknown' {
+    const event = this.ofDeployer(item.deployer, visited)
+    if (event === 'unknown') return event
+    return event === 'keep' || isKept(item, event) ? 'orphaned' : 'deleted'
+  }
+
+  ofDeployer(
+    { id, delivery, entry, prunes }: Deployer,
+    visited: readonly string[] = [],
+  ): 'prune' | 'delete' | 'keep' | 'unknown' {
+    const current = this.#headDeployers.get(id)
+    if (this.#failed.has(id) || (current === undefined && this.#failed.has(entry))) return 'unknown'
+    if (current !== undefined) return current.prunes ? 'prune' : 'keep'
+    if (delivery === null) return 'keep'
+    const definition = this.#baseDeliveries.get(id)
+    // The delivery is defined in the cluster, or by itself.
+    if (definition === undefined || visited.includes(id)) return prunes ? 'prune' : 'keep'
+    const outcome = this.ofObject(definition, [...visited, id])
+    if (outcome === 'unknown') return outcome
+    return outcome === 'deleted' && deletesObjects(delivery) ? 'delete' : 'keep'
+  }
+}
+
+function listMissingReferences({ objects }: Rendering): readonly MissingReference[] {
+  const defined = new Set(objects.map(({ object }) => formatResultObject(toManifestRef(object))))
+  return objects
+    .filter(({ object }) => deliveryKindOf(object) !== null)
+    .flatMap(from => {
+      const source = getFluxSource(from.object)
+      const sourceField =
+        ['sourceRef', 'chartRef'].find(field => isSet(from.object, 'spec', field)) ?? 'chart.spec.sourceRef'
+      const dataField =
+        from.object.kind === 'HelmRelease' ? 'spec.valuesFrom' : 'spec.postBuild.substituteFrom'
+      return [
+        // Controllers create artifacts, and `flux bootstrap` creates flux-system.
+        ...(source === null ||
+        source.kind === 'ExternalArtifact' ||
+        (source.name === 'flux-system' && source.namespace === source.name)
+          ? []
+          : [{ from, field: `spec.${sourceField}.name`, to: source }]),
+        ...getFluxDependencies(from.object).map((to, index) => ({
+          from,
+          field: `spec.dependsOn[${index}].name`,
+          to,
+        })),
+        ...listDataReferences(from.object).flatMap((to, index) =>
+          to.isOptional ? [] : { from, field: `${dataField}[${index}].name`, to },
+        ),
+      ]
+    })
+    .filter(({ to }) => !defined.has(formatResultObject(to)) && !formatResultObject(to).includes('${'))
+}
