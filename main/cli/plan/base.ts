@@ -2,6 +2,7 @@
 
 import type { Engine } from '#main/engine/engine.ts'
 import { BuildTools, compareRenderings, type Rendering, Repository } from '#main/offline/repository/index.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
 import { UsageError } from '../exit.ts'
 import { noObjectsMessage } from '../input.ts'
 import { defaultNamespace } from '../namespace.ts'
@@ -66,9 +67,12 @@ export function planAgainstBase(basePath: string, options: BaseOptions): Promise
       ...removed.map(item => ({ before: item, after: describeRemoved(item) })),
     ]) {
       const commit = { before, after, changes: compareRenderings(before, after), access }
-      const forecast = async (target: OpenedSource): Promise<PlanOutput> => ({
+      const forecast = async (
+        target: OpenedSource,
+        assumed: readonly KubeObject[] = [],
+      ): Promise<PlanOutput> => ({
         api: target.api,
-        result: await forecastCommit(target, commit, options),
+        result: await forecastCommit(target, commit, assumed, options),
       })
       if (source !== null && source.entry.origin !== 'snapshot') outputs.push(await forecast(source))
       else

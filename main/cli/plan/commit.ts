@@ -11,7 +11,7 @@ import {
 } from '#main/offline/repository/index.ts'
 import { predictApply } from '#shared/apiserver/apply/predict.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
-import { at, toManifestRef, withoutManagedFields } from '#shared/kube/index.ts'
+import { at, type KubeObject, toManifestRef, withoutManagedFields } from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
 import { indexObjects } from '../ci/positions.ts'
 import type { SourceAccess } from '../repository/access.ts'
@@ -35,9 +35,11 @@ export interface Commit {
   readonly access: SourceAccess | undefined
 }
 
+/** @param assumed the objects that are only assumed to exist, whose contents are unknown */
 export async function forecastCommit(
   source: OpenedSource,
   commit: Commit,
+  assumed: readonly KubeObject[],
   options: ChangeOptions,
 ): Promise<PlanResult> {
   const { after, changes, access } = commit
@@ -53,15 +55,19 @@ export async function forecastCommit(
     notChecked: [
       ...omissions.filter(({ code }) => code !== 'buildFailed'),
       ...references.notChecked,
+      ...(access === undefined ? findUnknownNamespaces(commit) : []),
       ...changes.existingOmissions
         .map(fromOmission)
         .map(item => ({ ...item, reason: `Unchanged. ${item.reason}`, isNote: true })),
     ],
     skipped: after.skipped,
     assumptions: [
-      ...(access?.assumptions ?? [
-        'The cluster has the objects of the base, and no other policies or objects.',
-      ]),
+      ...(access?.assumptions ?? []),
+      ...(assumed.length > 0
+        ? [
+            'The base is deployed and running, and the objects that it uses exist. The cluster has no other policies.',
+          ]
+        : []),
       ...after.assumptions,
     ],
   })
@@ -73,8 +79,23 @@ export async function forecastCommit(
   const failures = omissions.flatMap(({ code, object, reason, position }) =>
     code === 'buildFailed' ? { object, message: reason, position } : [],
   )
+  const assumedLabels = new Set(assumed.map(object => formatResultObject(toManifestRef(object))))
+  const referenceLabels = new Set(changes.missingReferences.map(({ to }) => formatResultObject(to)))
+  const { certain = [], uncertain = [] } = Object.groupBy(result.impact.breaks, ({ responsibleObject }) => {
+    const label = formatResultObject(responsibleObject)
+    if (referenceLabels.has(label) && responsibleObject.group?.endsWith('.fluxcd.io')) return 'reported'
+    return assumedLabels.has(label) ? 'uncertain' : 'certain'
+  })
   return {
     ...result,
+    impact: { ...result.impact, breaks: certain },
+    incomplete: [
+      ...result.incomplete,
+      ...uncertain.map(
+        ({ responsibleObject }) =>
+          `The change depends on the contents of ${formatResultObject(responsibleObject)}, which is not in the repository.`,
+      ),
+    ],
     // A commit is what the deployer applies, so nothing reverts it.
     plan: {
       ...result.plan,
@@ -151,6 +172,24 @@ async function checkReferences(
       })
   }
   return { rejections, notChecked }
+}
+
+/** Without a cluster, a namespace that the base does not use may be a mistake, or may exist. */
+function findUnknownNamespaces({ before, after, changes }: Commit): readonly NotChecked[] {
+  const known = new Set([
+    ...['', 'default', 'kube-system', 'flux-system'],
+    ...before.objects.map(({ object }) => object.metadata.namespace),
+    ...after.objects.flatMap(({ object }) => (object.kind === 'Namespace' ? object.metadata.name : [])),
+  ])
+  const lastUsers = new Map(changes.changed.map(item => [item.object.metadata.namespace ?? '', item]))
+  return [...lastUsers]
+    .filter(([name]) => !known.has(name))
+    .map(([name, { object, locate }]) => ({
+      code: 'unknownValue',
+      object: toManifestRef(object),
+      position: locate('metadata.namespace'),
+      reason: `It needs Namespace ${name}, which the repository does not define.`,
+    }))
 }
 
 function listRemarks({ changed, deleted, orphaned }: RenderingChanges): readonly Remark[] {

@@ -70,7 +70,9 @@ export async function planInput(
     for (const [kind, group] of groups) {
       const [toolManager] = kind === null ? [] : toolFieldManagers[kind]
       const manager =
-        kind === null ? {} : { fieldManager: options.fieldManager ?? toolManager, forceConflicts: true }
+        toolManager === undefined
+          ? {}
+          : { fieldManager: options.fieldManager ?? toolManager, forceConflicts: true }
       const result = await planManifests(
         source,
         [...new Set(group.map(item => item.source))],

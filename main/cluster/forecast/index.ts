@@ -12,6 +12,7 @@ export type {
   Side,
 } from './rules/admission.ts'
 export { matchesEvictions } from './rules/drainWebhooks.ts'
+export { getCreatedSecretName } from './rules/expected.ts'
 export type { FixForecast } from './rules/fix.ts'
 export { dataOf } from './rules/references.ts'
 export type { ForecastDependencies } from './watchForecast.ts'

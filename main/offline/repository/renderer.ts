@@ -15,7 +15,7 @@ import {
   listDataReferences,
   listDeliveryPaths,
 } from './delivery.ts'
-import { isInFolder } from './fileTree.ts'
+import { isInFolder, textOf } from './fileTree.ts'
 import { renderKustomization } from './fluxKustomization.ts'
 import { renderChart } from './helm.ts'
 import { renderHelmRelease } from './helmRelease.ts'
@@ -299,6 +299,8 @@ async function attempt(
   } catch (error) {
     if (!(error instanceof BuildError)) throw error
     build.errors.push(error)
+    // The deliveries in a failed build are not followed.
+    build.hasUnknownFiles ||= build.files.values().some(file => /fluxcd\.|argoproj\.io/.test(textOf(file)))
     return []
   }
 }

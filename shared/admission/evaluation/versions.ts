@@ -18,7 +18,7 @@ export function resolveRequestKind({ resource, kind }: TraceRequest, cluster: Cl
   if (!isCustomGroup(resource.group) || !isCustomGroup(kind.group)) return { type: 'builtIn' }
   const { name, crd, isAbsent, reason: unavailableReason } = findCrd(resource, cluster)
   if (crd === undefined) {
-    const reason = isAbsent ? `${kind.kind} is served by an aggregated API server` : unavailableReason
+    const reason = isAbsent ? `${kind.kind} has no CRD, so its schema is unknown` : unavailableReason
     return { type: 'unknown', reason, isAggregated: isAbsent }
   }
   const custom = readCustomKind(crd, kind.version, { minor: cluster.minor })

@@ -103,7 +103,7 @@ export function* compareSettlement(settlement: Settlement): Steps<WithGaps<Forec
     breaks: yield* mapSteps(breaks, problem => withOrigin(withDeadlock(problem, settlement), settlement)),
     resolves: problems.filter(({ code }) => !observedCodes.has(code)),
     notes: context.notes,
-    notPredicted: listNotPredicted(settlement),
+    notPredicted: [...listNotPredicted(settlement), ...context.notPredicted],
     gaps: [
       ...describeRequestedDeployments(context.changes),
       ...describeStrayBackends(settlement),

@@ -46,6 +46,8 @@ export class ForecastContext {
   /** The planned writes. Empty for risks and outages. */
   readonly changes: readonly ObjectChange[]
   readonly gaps = new Set<string>()
+  /** What is not predicted for this cluster, in addition to the usual topics. */
+  readonly notPredicted = new Set<string>()
   readonly #notes = new Map<string, ForecastNote>()
   readonly #namespaces = new Set<string>()
   readonly #filters = new Map<Kind, Set<string>>()

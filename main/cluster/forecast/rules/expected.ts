@@ -41,6 +41,14 @@ const issuerAnnotations = [
   'kubernetes.io/tls-acme',
 ]
 
+/** The Secret that a controller creates from this object, if any. */
+export function getCreatedSecretName(object: KubeObject): string | undefined {
+  const source = secretSources.find(
+    ({ group, kind }) => kind === object.kind && group === kindOf(object).group,
+  )
+  return source && (textAt(object, ...source.path) || object.metadata.name)
+}
+
 /** Adds a note if the target of the link is expected. */
 export function isExpected(cluster: ClusterSide, link: Link): boolean {
   if (isBuiltInObject(link)) return true
@@ -94,9 +102,7 @@ function listWritten({ context }: ClusterSide): readonly KubeObject[] {
 function findSecretSource(cluster: ClusterSide, { kind, namespace, name }: Link): Link | undefined {
   if (kind !== secretKind) return undefined
   const sources = secretSources.flatMap(source =>
-    [...cluster.objects(source, namespace).values()].filter(
-      object => (textAt(object, ...source.path) || object.metadata.name) === name,
-    ),
+    [...cluster.objects(source, namespace).values()].filter(object => getCreatedSecretName(object) === name),
   )
   const providers = [...cluster.objects(providerClassKind, namespace).values()]
   sources.push(

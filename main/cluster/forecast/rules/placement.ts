@@ -51,7 +51,10 @@ function chooseNode(
   const { context } = cluster
   const hasNodes = nodes.values().some(node => isSet(node, 'status', 'allocatable'))
   if (!hasNodes) {
-    context.gaps.add('Scheduling was not checked, because no nodes could be read.')
+    // Manifests that stand for a whole cluster never have nodes.
+    if (cluster.model.sources.servedApis.assumeComplete && context.changes.length > 0)
+      context.notPredicted.add('scheduling')
+    else context.gaps.add('Scheduling was not checked, because no nodes could be read.')
     return ''
   }
   const placement = findNode(pod, volumes, capacity)

@@ -158,8 +158,12 @@ function getDaemonSetStrategy(
   )
   const toNames = (items: readonly KubeObject[]): readonly string[] =>
     items.map(({ metadata }) => metadata.name)
-  // Without nodes, assume that the DaemonSet stays where it is.
-  const current = nodes.length === 0 ? pods.map(nodeNameOf) : []
+  // Without nodes, assume that the DaemonSet stays where it is, or that a new one gets one Pod.
+  const assumed =
+    pods.length === 0 && cluster.context.findChange(resource.id)?.before === null
+      ? ['']
+      : pods.map(nodeNameOf)
+  const current = nodes.length === 0 ? assumed : []
   const kept = new Set([...current, ...toNames(keeping)])
   const eligible = new Set([
     ...current,
