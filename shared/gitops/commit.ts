@@ -47,7 +47,7 @@ type Content = Pick<Commit, 'format' | 'instruction' | 'text'>
 
 const instructions: Readonly<Record<PatchFormat, string>> = {
   kustomize:
-    'Save this file next to kustomization.yaml, and list it there under transformers. If there is no kustomization.yaml, set the fields under patch in the object’s manifest.',
+    'Save this file next to kustomization.yaml, and list it there under “transformers”. If there is no kustomization.yaml, set the fields under “patch” in the object’s manifest.',
   postRenderer:
     'Add this to spec.postRenderers of the HelmRelease, or change the chart’s values to the same effect.',
   values: 'Change the chart’s values so that it renders these fields.',
@@ -92,7 +92,7 @@ function createContent(
     const instruction =
       format === 'values' && !containsValues(manager)
         ? 'Add this manifest to the chart’s templates.'
-        : 'Add this manifest. If the folder has a kustomization.yaml, list the file there under resources.'
+        : 'Add this manifest. If the folder has a kustomization.yaml, list the file there under “resources”.'
     return { format: 'manifest', instruction, text: printYaml(after) }
   }
   if (after === null)
