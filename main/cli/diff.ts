@@ -6,7 +6,7 @@ import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, printProblems, withManifestOptions } from './manifests.ts'
-import { openCheckInput, withRepositoryOptions } from './repository/checkInput.ts'
+import { type CheckInput, openCheckInput, withRepositoryOptions } from './repository/checkInput.ts'
 import { adjustExitCode, printCoverage } from './repository/coverage.ts'
 import { planInput } from './repository/planInput.ts'
 import { withSource } from './session.ts'
@@ -30,11 +30,8 @@ export function addDiff(program: Command): void {
 async function diff(options: ManifestOptions): Promise<number> {
   const pending = await openCheckInput(options, false)
   return withSource(options, async source => {
-    const { plan, steps, coverage } = await planInput(
-      source,
-      await pending(source, options.namespace),
-      options,
-    )
+    const input = await pending(source, options.namespace)
+    const { plan, steps, coverage } = await planInput(source, withRemoteDeliveriesAsNotes(input), options)
     steps.forEach(printProblems)
     const lines = steps.flatMap(formatDiff)
     if (lines.length > 0) console.log(lines.join('\n'))
@@ -44,6 +41,14 @@ async function diff(options: ManifestOptions): Promise<number> {
     if (steps.some(step => step.problem !== undefined || step.isDryRunRejected)) return exitCodes.failed
     return adjustExitCode(lines.length > 0 ? exitCodes.different : exitCodes.same, coverage)
   })
+}
+
+/** A delivery that deploys nothing from these files is compared like any other object. */
+function withRemoteDeliveriesAsNotes(input: CheckInput): CheckInput {
+  const notChecked = input.coverage.notChecked.map(item =>
+    item.isElsewhere ? { ...item, isNote: true } : item,
+  )
+  return { ...input, coverage: { ...input.coverage, notChecked } }
 }
 
 /** Maps failures other than usage errors to exit code 2. Uncaught, they would exit with 1 (differences). */

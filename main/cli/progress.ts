@@ -2,6 +2,7 @@ import { getToolCallLimits } from './toolCall.ts'
 
 /** Delay before progress is first shown, and between updates. */
 const intervalMs = 250
+const logIntervalMs = 5000
 
 export interface Progress {
   update(done: number, total?: number): void
@@ -9,7 +10,7 @@ export interface Progress {
   end(): void
 }
 
-/** A line such as `Tracing 40/1000` on standard error, if that is a terminal. */
+/** A line such as `Tracing 40/1000` on standard error, or a new line every few seconds if that is not a terminal. */
 export function startProgress(
   verb: string,
   initialTotal: number,
@@ -23,10 +24,11 @@ export function startProgress(
   }
   return {
     update(done, total = initialTotal) {
-      if (!stream.isTTY || total < 2 || performance.now() - shownAt < intervalMs) return
+      if (total < 2 || performance.now() - shownAt < (stream.isTTY ? intervalMs : logIntervalMs)) return
       shownAt = performance.now()
-      isShown = true
-      rewriteLine(`${verb} ${done}/${total}`)
+      isShown = stream.isTTY
+      if (isShown) rewriteLine(`${verb} ${done}/${total}`)
+      else printProgressLine(`${verb} ${done}/${total} …`)
     },
     end() {
       if (isShown) rewriteLine('')

@@ -20,6 +20,7 @@ export interface NotChecked {
   readonly position: FilePosition | undefined
   /** It is reported, but does not make the result incomplete. */
   readonly isNote?: boolean
+  readonly isElsewhere?: Omission['isElsewhere']
 }
 
 export interface Coverage extends Pick<Rendering, 'cluster' | 'skipped' | 'assumptions'> {
@@ -33,12 +34,13 @@ export interface Coverage extends Pick<Rendering, 'cluster' | 'skipped' | 'assum
 
 const maxListed = 5
 
-export function fromOmission({ code, deployer, message, position }: Omission): NotChecked {
+export function fromOmission({ code, deployer, message, position, isElsewhere }: Omission): NotChecked {
   const folder = { apiVersion: '', kind: 'Folder', namespace: '', name: deployer.id }
   return {
     code,
     object: deployer.delivery ? toManifestRef(deployer.delivery) : folder,
     reason: message,
+    isElsewhere,
     position,
   }
 }
@@ -118,8 +120,10 @@ export function printCoverage(coverage: Coverage | undefined): void {
 export function coverageToJson(coverage: Coverage | undefined): { readonly input?: object } {
   if (!isWorthReporting(coverage)) return {}
   const { cluster, checkedCount, unchangedCount, notChecked, skipped, assumptions } = coverage
-  const items = notChecked.map(({ position, isNote = false, ...item }) => ({
-    ...item,
+  const items = notChecked.map(({ code, object, reason, position, isNote = false }) => ({
+    code,
+    object,
+    reason,
     isNote,
     file: position?.file,
     line: position?.line,

@@ -57,6 +57,10 @@ export function toRendering({ name, results }: ClusterBuilds, tree: DiskTree, sc
       deployer,
       message,
       position: position ?? locate('spec.path'),
+      isElsewhere:
+        deployer.delivery !== null &&
+        files.length === 0 &&
+        ['remote', 'missingPath', 'unsupported'].includes(code),
       digest,
     }))
   })

@@ -62,6 +62,8 @@ export interface Omission {
   readonly deployer: Deployer
   readonly message: string
   readonly position: FilePosition | undefined
+  /** It is a delivery that read no file of this repository, such as a release of a remote chart. */
+  readonly isElsewhere?: boolean
   /** Changes if the files or objects that decide the omitted part change. */
   readonly digest: string
 }
