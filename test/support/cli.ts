@@ -64,5 +64,5 @@ export async function runCli(args: readonly string[], options: CliOptions): Prom
 
 /** Removes the line that the CLI prints when opening a context is slow, as it can be on a busy machine. */
 export function withoutProgress(stderr: string): string {
-  return stderr.replace(/^(Loading|Waiting for|Building|Tracing) .* …\n/gm, '')
+  return stderr.replace(/^(Loading|Waiting for|Building|Checking|Tracing) .* …\n/gm, '')
 }

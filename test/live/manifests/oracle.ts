@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
-import { BuiltInKinds } from '#main/offline/snapshot/reading/kinds.ts'
+import { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import { defaultLimits } from '#main/offline/snapshot/reading/limits.ts'
 import { LogFiles } from '#main/offline/snapshot/reading/logFiles.ts'
 import { ObjectCollector } from '#main/offline/snapshot/reading/objectCollector.ts'
