@@ -2,5 +2,12 @@
 
 export { type Commit, createCommit, mergeCommits, undoesManualEdit } from './commit.ts'
 export { describeRevert, formatFields } from './describeRevert.ts'
-export { containsValues, formatSources, isInInventory, type Manager } from './manager.ts'
+export {
+  containsValues,
+  formatSources,
+  getSourceRevision,
+  isInInventory,
+  type Manager,
+  withoutCredentials,
+} from './manager.ts'
 export { isToolWrite, predictRevert, type Revert } from './predictRevert.ts'

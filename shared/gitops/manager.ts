@@ -46,21 +46,27 @@ export function locateSources(manager: Manager): readonly SourceLocation[] {
       }))
   const reference = getFluxSource(object)
   if (reference === null) return []
-  const revisions = ['commit', 'digest', 'name', 'semver', 'tag', 'branch'].map(field =>
-    textAt(source, 'spec', 'ref', field),
-  )
   return [
     {
       repository:
         withoutCredentials(textAt(source, 'spec', 'url')) || `${reference.kind} ${namespacedName(reference)}`,
       path: textAt(object, 'spec', 'path') || '.',
-      revision: revisions.find(Boolean) ?? '',
+      revision: getSourceRevision(at(source, 'spec')),
     },
   ]
 }
 
+/** The field of a Flux source's `ref` that takes precedence. */
+export function getSourceRevision(spec: unknown): string {
+  return (
+    ['commit', 'digest', 'name', 'semver', 'tag', 'branch']
+      .map(field => textAt(spec, 'ref', field))
+      .find(Boolean) ?? ''
+  )
+}
+
 /** A token can also be the user name, or be in the query. */
-function withoutCredentials(url: string): string {
+export function withoutCredentials(url: string): string {
   return url.replace(/^([\w+]+:\/\/)?(?!(?:ssh:\/\/)?git@).*@/, '$1').replace(/[?#].*/, '')
 }
 

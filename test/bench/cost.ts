@@ -1,4 +1,4 @@
-/** The CPU time and peak memory of a whole command, including its workers and opa. Needs Linux. */
+/** The CPU time and peak memory of a whole command, including its workers, opa and kustomize. Needs Linux. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
@@ -17,7 +17,7 @@ const exitProbe = `import fs from 'node:fs'
   const read = name => fs.readFileSync('/proc/self/' + name)
   if (isMainThread) process.on('exit', () => fs.writeSync(2, '\\0' + read('stat') + '\\0' + read('status')))`
 
-export async function measureCommand(args: readonly string[], home: string): Promise<Cost> {
+export async function measureCommand(args: readonly string[], home: string, sampleMs = 2): Promise<Cost> {
   const probe = `--import=data:text/javascript,${encodeURIComponent(exitProbe)}`
   const child = spawn(process.execPath, [probe, builtCli, ...args], { env: isolatedEnv(home), cwd: home })
   // opa is paused before it is killed, which leaves time to read its peak.
@@ -27,12 +27,12 @@ export async function measureCommand(args: readonly string[], home: string): Pro
     // Until a child runs its own program, it shares the memory of its parent.
     const statuses = pids
       .map(pid => readProc(`${pid}/status`))
-      .filter(status => /^Name:\s+opa$/m.test(status))
+      .filter(status => /^Name:\s+(?:opa|kustomize)$/m.test(status))
     childrenPeakMb = Math.max(
       childrenPeakMb,
       statuses.reduce((sum, status) => sum + (parsePeakMb(status) || 0), 0),
     )
-  }, 2)
+  }, sampleMs)
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
   clearInterval(timer)
   const [messages = '', stat = '', status = ''] = stderr.split('\0')

@@ -57,7 +57,7 @@ function writeFolders(root: string, filesPerFolder: number): void {
 async function benchFolders(home: string): Promise<void> {
   const root = join(home, 'many')
   writeFolders(root, 2000)
-  reportRejection('manifest.files', await measureCommand(['trace', '-R', '-f', root], home), /2,?000 files/)
+  reportRejection('manifest.files', await measureCommand(['trace', '-R', '-f', root], home), /50,000 files/)
   reportRejection('snapshot.files', await measureCommand([...snapshotArgs, root], home), /500,000 files/)
   await rm(root, { recursive: true })
   writeFolders(root, 10)

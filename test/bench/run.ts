@@ -6,6 +6,7 @@
  * `--json` also prints a JSON report.
  * `--gate` fails if a count or ratio exceeds its limit.
  */
+
 import { availableParallelism, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
 import { ClusterUnavailableError } from '../cluster/harness/index.ts'
@@ -39,6 +40,7 @@ import { benchPolicies } from './policies.ts'
 import { benchPolicyTests } from './policyTests.ts'
 import { benchProblems } from './problems.ts'
 import { benchRecovery } from './recovery.ts'
+import { benchRepositories } from './repositories.ts'
 import { benchScenarios } from './scenarios.ts'
 import { benchScroll } from './scroll.ts'
 import { benchSearch } from './search.ts'
@@ -89,6 +91,7 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   watches: benchWatches,
   dump: benchSnapshot,
   manifests: benchManifests,
+  repositories: benchRepositories,
   oversized: benchOversized,
   logs: benchLogs,
   logScaling: benchLogScaling,

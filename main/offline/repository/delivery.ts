@@ -1,3 +1,4 @@
+import { withoutCredentials } from '#shared/gitops/index.ts'
 import {
   deliveryKindOf,
   type FluxReference,
@@ -8,7 +9,6 @@ import {
 import { at, type KubeObject, listAt, stringMapAt, textAt, toManifestRef } from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
 import type { Build } from './build.ts'
-import { formatUrl } from './omissions.ts'
 import type { KnownObjects, Sources } from './sources.ts'
 import type { BuiltObject, Deployer } from './types.ts'
 
@@ -74,7 +74,7 @@ export function createDeployer(delivery: KubeObject, parent: Deployer | null): D
     textAt(spec, 'kubeConfig', 'secretRef', 'name') ||
     textAt(spec, 'kubeConfig', 'configMapRef', 'name') ||
     textAt(spec, 'destination', 'name') ||
-    formatUrl(textAt(spec, 'destination', 'server'))
+    withoutCredentials(textAt(spec, 'destination', 'server'))
   const isLocal =
     /^(?:|in-cluster|https:\/\/kubernetes\.default\.svc(?:\.cluster\.local)?(?::443)?\/?)$/.test(target)
   return {

@@ -5,6 +5,7 @@ export { deploysObjects } from './delivery.ts'
 export { getApplyMode } from './lifecycle.ts'
 export { keyOf, readManifestFile } from './objects.ts'
 export { formatOmission } from './omissions.ts'
+export type { RenderOptions } from './renderer.ts'
 export { chooseClusterReason, Repository } from './repository.ts'
 export { markEncrypted, sopsMarker } from './sops.ts'
 export type {
@@ -14,6 +15,5 @@ export type {
   OmissionCode,
   RenderedObject,
   Rendering,
-  RenderOptions,
   UnknownValues,
 } from './types.ts'

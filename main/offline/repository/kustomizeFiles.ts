@@ -6,13 +6,14 @@
 
 import { posix } from 'node:path'
 import { toYamlSafeJson } from '#shared/diff/index.ts'
+import { withoutCredentials } from '#shared/gitops/index.ts'
 import { type Fields, fieldsOf, isMapping, listOf, stringsOf, textAt } from '#shared/kube/index.ts'
 import { readValues } from '#shared/manifest/objects.ts'
 import type { Build } from './build.ts'
 import { type FileTree, joinPath, resolveReference, type SourceFile, textOf } from './fileTree.ts'
 import { repositoryLimits } from './limits.ts'
 import { readSettings } from './objects.ts'
-import { BuildError, formatUrl } from './omissions.ts'
+import { BuildError } from './omissions.ts'
 import { locateText } from './origins.ts'
 
 export const kustomizationNames: readonly string[] = [
@@ -278,7 +279,10 @@ function isBuiltInPlugin(config: unknown): boolean {
 }
 
 const remoteError = (entry: string): BuildError =>
-  new BuildError('remote', `${formatUrl(entry)} was not checked, because Gatehouse downloads nothing.`)
+  new BuildError(
+    'remote',
+    `${withoutCredentials(entry)} was not checked, because Gatehouse downloads nothing.`,
+  )
 
 function resolveLocal({ folder }: Layer, entry: string): string {
   if (isRemote(entry)) throw remoteError(entry)

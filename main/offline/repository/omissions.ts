@@ -18,8 +18,3 @@ export function formatOmission({ deployer, message, position }: Omission): strin
   const location = position === undefined ? '' : `${position.file}:${position.line}: `
   return `${location}${deployer.delivery === null && location !== '' ? '' : `${deployer.id}: `}${message}`
 }
-
-/** Removes the user information and the query, which can hold credentials. */
-export function formatUrl(url: string): string {
-  return url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/s, '')
-}

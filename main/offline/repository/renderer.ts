@@ -7,6 +7,7 @@ import { type KubeObject, textAt, toManifestRef } from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
 import { renderApplication } from './argoApplication.ts'
 import { Build } from './build.ts'
+import type { BuildTools } from './buildTools.ts'
 import {
   createDeployer,
   type DeliveryContext,
@@ -27,7 +28,18 @@ import { BuildError } from './omissions.ts'
 import type { Entry } from './scan.ts'
 import { markEncrypted } from './sops.ts'
 import { type Checkout, findSourcePath, type KnownObjects, Sources, unsupported } from './sources.ts'
-import type { BuiltObject, Deployer, LocateField, RenderOptions } from './types.ts'
+import type { BuiltObject, ClusterAccess, Deployer, LocateField } from './types.ts'
+
+export interface RenderOptions {
+  readonly tools: BuildTools
+  /** The name of one of the repository's clusters. */
+  readonly cluster?: string | undefined
+  /** For objects that get no namespace from their manifest or delivery. Defaults to `default`. */
+  readonly namespace?: string | undefined
+  readonly access?: ClusterAccess | undefined
+  /** The total grows as deliveries are found. */
+  readonly onProgress?: (builtCount: number, total: number) => void
+}
 
 export interface BuildResult {
   readonly deployer: Deployer

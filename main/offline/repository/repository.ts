@@ -7,11 +7,11 @@ import { type ClusterBuilds, splitClusters } from './clusters.ts'
 import { deploysObjects, listDeliveryPaths } from './delivery.ts'
 import { DiskTree, isInFolder, joinPath, leavesTree, toTreePath } from './fileTree.ts'
 import { BuildError } from './omissions.ts'
-import { findDeliveryFolders, Renderer } from './renderer.ts'
+import { findDeliveryFolders, Renderer, type RenderOptions } from './renderer.ts'
 import { toRendering } from './rendering.ts'
 import { type Scan, scanCheckout } from './scan.ts'
 import type { Checkout } from './sources.ts'
-import type { ClusterAccess, Rendering, RenderOptions } from './types.ts'
+import type { ClusterAccess, Rendering } from './types.ts'
 
 export interface OpenOptions {
   /** Defaults to true. */

@@ -2,6 +2,7 @@
 
 import { join, posix } from 'node:path'
 import { getOrCreate } from '#shared/async/index.ts'
+import { getSourceRevision, withoutCredentials } from '#shared/gitops/index.ts'
 import type { FluxReference } from '#shared/kinds/index.ts'
 import { at, type Fields, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { type CopiedFile, createArtifactTree, withoutIgnoredFiles } from './artifacts.ts'
@@ -17,7 +18,7 @@ import {
   toTreePath,
   walk,
 } from './fileTree.ts'
-import { BuildError, formatUrl } from './omissions.ts'
+import { BuildError } from './omissions.ts'
 import type { BuiltObject } from './types.ts'
 
 export interface Checkout {
@@ -85,7 +86,11 @@ export class Sources {
   /** @throws BuildError */
   openArgo(build: Build, source: Fields, path: string): SourcePath {
     const url = textAt(source, 'repoURL')
-    return this.#open(build, { label: formatUrl(url), url, revision: textAt(source, 'targetRevision') }, path)
+    return this.#open(
+      build,
+      { label: withoutCredentials(url), url, revision: textAt(source, 'targetRevision') },
+      path,
+    )
   }
 
   /** @throws BuildError */
@@ -97,15 +102,13 @@ export class Sources {
     if (listAt(spec, 'include').length > 0)
       throw unsupported(build, `${kind} ${name} includes other repositories`)
     const isGit = kind === 'GitRepository'
-    const revision = ['commit', 'name', 'semver', 'tag', 'branch']
-      .map(field => textAt(spec, 'ref', field))
-      .find(Boolean)
+    const revision = getSourceRevision(spec)
     const found = this.#open(
       build,
       {
         label: `${kind} ${namespace}/${name}`,
         url: isGit ? textAt(spec, 'url') : '',
-        revision: !isGit && revision === 'latest' ? '' : textAt(spec, 'ref', 'digest') || (revision ?? ''),
+        revision: !isGit && revision === 'latest' ? '' : revision,
         isBootstrap: name === bootstrapSource.name,
       },
       path,

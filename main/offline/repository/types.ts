@@ -1,7 +1,6 @@
 import type { FluxReference } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { FilePosition } from '#shared/printing/results.ts'
-import type { BuildTools } from './buildTools.ts'
 
 /** The file and line to edit for a field such as `spec.replicas`, or for the whole object. */
 export type LocateField = (field?: string) => FilePosition | undefined
@@ -90,15 +89,4 @@ export interface ClusterAccess {
   readonly objects: readonly KubeObject[]
   /** Reads a ConfigMap or Secret. */
   get(reference: FluxReference): Promise<KubeObject | 'absent' | 'unknown'>
-}
-
-export interface RenderOptions {
-  readonly tools: BuildTools
-  /** The name of one of the repository's clusters. */
-  readonly cluster?: string | undefined
-  /** For objects that get no namespace from their manifest or delivery. Defaults to `default`. */
-  readonly namespace?: string | undefined
-  readonly access?: ClusterAccess | undefined
-  /** The total grows as deliveries are found. */
-  readonly onProgress?: (builtCount: number, total: number) => void
 }
