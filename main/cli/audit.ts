@@ -21,14 +21,14 @@ import { pluralize } from '#shared/text/index.ts'
 import { printComparison } from './auditCompare.ts'
 import { type EngineResults, loadEngineResults } from './auditEngines.ts'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
-import { asIndirect, indexObjects, indexSnapshot, type Locate, locateInput } from './ci/positions.ts'
+import { asIndirect, indexObjects, type Locate, locateInput, withSnapshotPositions } from './ci/positions.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, appendCommaSeparated, failOnOption, outputOption } from './flags.ts'
 import { printIncomplete } from './incomplete.ts'
 import { hasInput, type InputObject, type InputOptions, inputError, withInputOptions } from './input.ts'
 import { defaultNamespace } from './namespace.ts'
 import { printProgressLine } from './progress.ts'
-import { openCheckInput, withRepositoryOptions } from './repository/checkInput.ts'
+import { openCheckInput, withCheckedInput } from './repository/checkInput.ts'
 import {
   addCoverage,
   adjustExitCode,
@@ -37,6 +37,7 @@ import {
   printCoverage,
 } from './repository/coverage.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { addSnapshotToJson, addSnapshotToReport } from './snapshot.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
 interface AuditOptions extends SourceOptions, InputOptions {
@@ -51,7 +52,7 @@ interface AuditOptions extends SourceOptions, InputOptions {
 const progressIntervalMs = 2000
 
 export function addAudit(program: Command): void {
-  withInputOptions(withRepositoryOptions(addSourceCommand(program, 'audit')))
+  withInputOptions(addSourceCommand(program, 'audit'))
     .description('evaluate admission policies against existing objects; use -f or -k to test draft policies')
     .option(
       '--policy <name>',
@@ -82,7 +83,7 @@ async function audit(options: AuditOptions): Promise<void> {
   if (options.compare && (options.failOn || !['text', 'json'].includes(options.output)))
     throw new UsageError('--compare supports only -o text and -o json, and cannot be used with --fail-on.')
   const pending = hasInput(options) ? await openCheckInput(options, true) : undefined
-  const { view, engines, text, coverage } = await withSource(options, async source => {
+  const { view, engines, text, coverage } = await withSource(withCheckedInput(options), async source => {
     const input = await pending?.(source, options.namespace.length === 1 ? (options.namespace[0] ?? '') : '')
     const draft = input
       ?.getObjects()
@@ -183,14 +184,17 @@ async function runAudit(
     if (isCiFormat(options.output)) {
       const findings = (await session.findings()).filter(finding => finding.engine === undefined)
       const report = { ...session.getCaveats(), ...engineOptions, findings, totals: view.totals }
-      const locate = createFindingLocator(draft ?? [], await indexSnapshot(options.snapshot))
+      const located = await withSnapshotPositions(source, options.snapshot, locate =>
+        toAuditCheckReport(report, createFindingLocator(draft ?? [], locate)),
+      )
       return {
         view,
         engines,
-        text: formatReport(addCoverage(toAuditCheckReport(report, locate), coverage), options.output),
+        text: formatReport(addCoverage(addSnapshotToReport(located, source), coverage), options.output),
       }
     }
-    const { text } = await session.exportFile(options.output, signal, engineOptions)
+    const file = await session.exportFile(options.output, signal, engineOptions)
+    const text = options.output === 'json' ? addSnapshotToJson(file.text, source) : file.text
     const { input } = options.output === 'json' ? coverageToJson(coverage) : {}
     return { view, engines, text: input ? JSON.stringify({ ...JSON.parse(text), input }, null, 2) : text }
   } finally {

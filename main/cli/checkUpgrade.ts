@@ -3,7 +3,7 @@ import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { CrdReport, UpgradeVerdict } from '#shared/ipc/index.ts'
 import type { CheckResult } from '#shared/printing/results.ts'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
-import { indexSnapshot, type Locate } from './ci/positions.ts'
+import { type Locate, withSnapshotPositions } from './ci/positions.ts'
 import { toCrdResults, toIssueResult } from './ci/upgradeResults.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
@@ -34,6 +34,11 @@ interface Result {
   listResults(locateInSnapshot: Locate): readonly CheckResult[]
 }
 
+interface LocatedResult extends Result {
+  /** Empty unless the output is a CI format. */
+  readonly results: readonly CheckResult[]
+}
+
 const maxSectionLines = 50
 /** Each request and job of a check has its own timeout. */
 const noTimeout = Number.POSITIVE_INFINITY
@@ -56,13 +61,12 @@ async function checkUpgrade(options: CheckUpgradeOptions): Promise<void> {
   if (hasInput(options) === Boolean(options.to))
     throw new UsageError('Specify either new CRDs with -f or -k, or a Kubernetes version with --to.')
   if (options.testWebhooks && !options.to) throw new UsageError('--test-webhooks needs --to.')
-  const { report, lines, json, listResults } = await (options.to ? checkKubernetes : checkCrds)(options)
+  const { report, lines, json, results } = await (options.to ? checkKubernetes : checkCrds)(options)
   const { tone, incomplete } = report
   const headline = options.namespace
     ? `${report.headline} (skipped all namespaces except ${options.namespace})`
     : report.headline
   if (isCiFormat(options.output)) {
-    const results = listResults(await indexSnapshot(options.snapshot))
     const checkReport = { summary: headline, results, gaps: incomplete, skipped: [], assumptions: [] }
     console.log(formatReport(checkReport, options.output))
   } else if (options.output === 'json')
@@ -73,9 +77,22 @@ async function checkUpgrade(options: CheckUpgradeOptions): Promise<void> {
   if (tone === 'unknown') throw new ExitError(3)
 }
 
-async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): Promise<Result> {
+function runCheck(
+  options: CheckUpgradeOptions,
+  check: (source: OpenedSource) => Promise<Result>,
+): Promise<LocatedResult> {
+  return withSource(options, async source => {
+    const result = await check(source)
+    const results = isCiFormat(options.output)
+      ? await withSnapshotPositions(source, options.snapshot, result.listResults)
+      : []
+    return { ...result, results }
+  })
+}
+
+async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): Promise<LocatedResult> {
   const input = { files: [...(await readInputFiles(options))] }
-  return withSource(options, async ({ engine, entry, api, signal }) => {
+  return runCheck(options, async ({ engine, entry, api, signal }) => {
     const progress = startProgress('Checking', 0)
     const onReport = ({ checked, total, isDone }: CrdReport): boolean => {
       progress.update(checked, total)
@@ -97,7 +114,11 @@ async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): P
   })
 }
 
-function checkKubernetes({ namespace = '', to = '', ...options }: CheckUpgradeOptions): Promise<Result> {
+function checkKubernetes({
+  namespace = '',
+  to = '',
+  ...options
+}: CheckUpgradeOptions): Promise<LocatedResult> {
   const check = async ({ engine, entry, api, signal }: OpenedSource): Promise<Result> => {
     const params = { context: entry.id, namespace, to }
     const report = await waitForSettled(
@@ -113,7 +134,7 @@ function checkKubernetes({ namespace = '', to = '', ...options }: CheckUpgradeOp
       listResults: locate => report.issues.map(issue => toIssueResult(api, issue, locate)),
     }
   }
-  return withSource(options, source =>
+  return runCheck(options, source =>
     options.testWebhooks ? readAfterWebhookTests(source, check) : check(source),
   )
 }

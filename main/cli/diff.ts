@@ -6,7 +6,7 @@ import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand } from './flags.ts'
 import { printImpact } from './impact.ts'
 import { type ManifestOptions, printProblems, withManifestOptions } from './manifests.ts'
-import { type CheckInput, openCheckInput, withRepositoryOptions } from './repository/checkInput.ts'
+import { type CheckInput, openCheckInput, withCheckedInput } from './repository/checkInput.ts'
 import { adjustExitCode, printCoverage } from './repository/coverage.ts'
 import { planInput } from './repository/planInput.ts'
 import { withSource } from './session.ts'
@@ -16,7 +16,7 @@ import { oneLine } from './terminal.ts'
 const exitCodes = { same: 0, different: 1, failed: 2 } as const
 
 export function addDiff(program: Command): void {
-  withManifestOptions(withRepositoryOptions(addSourceCommand(program, 'diff')))
+  withManifestOptions(addSourceCommand(program, 'diff'))
     .description('show what applying manifests would change, using a server-side dry run')
     .addHelpText(
       'after',
@@ -29,7 +29,7 @@ export function addDiff(program: Command): void {
 
 async function diff(options: ManifestOptions): Promise<number> {
   const pending = await openCheckInput(options, false)
-  return withSource(options, async source => {
+  return withSource(withCheckedInput(options), async source => {
     const input = await pending(source, options.namespace)
     const { plan, steps, coverage } = await planInput(source, withRemoteDeliveriesAsNotes(input), options)
     steps.forEach(printProblems)

@@ -12,13 +12,14 @@ import type { FindingsView } from '#shared/ipc/index.ts'
 import { formatFindingsJson, getFindingsGaps, toFindingsCheckReport } from '#shared/policy/findings/export.ts'
 import { mergeFindings } from '#shared/policy/findings/view.ts'
 import { type CiFormat, ciFormats, formatReport, isCiFormat } from './ci/formats.ts'
-import { indexSnapshot } from './ci/positions.ts'
+import { withSnapshotPositions } from './ci/positions.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
 import { printIncomplete } from './incomplete.ts'
 import { optionalChecks } from './optionalFindings.ts'
 import { readStream } from './readStream.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
+import { addSnapshotToJson, addSnapshotToReport } from './snapshot.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
 interface FindingsOptions extends SourceOptions {
@@ -48,17 +49,30 @@ export function addFindingsCommand(program: Command): void {
  * @throws ExitError with code 1 if findings reach the --fail-on severity, or 3 if the results are incomplete
  */
 async function printFindings(options: FindingsOptions): Promise<void> {
-  const view = await withSource(options, source => loadFindings(source, options))
-  const { output, snapshot } = options
-  if (isCiFormat(output))
-    console.log(formatReport(toFindingsCheckReport(view, await indexSnapshot(snapshot)), output))
-  else console.log((output === 'json' ? formatFindingsJson(view) : formatFindingsText(view)).trimEnd())
+  const { view, text } = await withSource(options, async source => {
+    const loaded = await loadFindings(source, options)
+    return { view: loaded, text: await formatFindings(loaded, source, options) }
+  })
+  console.log(text)
   const engineGaps = options.failOnEngines ? (view.engineGaps ?? []) : []
   const gaps = [...getFindingsGaps(view).map(({ message }) => message), ...engineGaps]
   printIncomplete(gaps)
   const countedFindings = view.findings.filter(item => options.failOnEngines || !isEngineFinding(item))
   if (reachesSeverity(countedFindings, options.failOn)) throw new ExitError(1)
   if (gaps.length > 0) throw new ExitError(3)
+}
+
+async function formatFindings(
+  view: FindingsView,
+  source: OpenedSource,
+  { output, snapshot }: FindingsOptions,
+): Promise<string> {
+  if (!isCiFormat(output))
+    return (
+      output === 'json' ? addSnapshotToJson(formatFindingsJson(view), source) : formatFindingsText(view)
+    ).trimEnd()
+  const report = await withSnapshotPositions(source, snapshot, locate => toFindingsCheckReport(view, locate))
+  return formatReport(addSnapshotToReport(report, source), output)
 }
 
 function reachesSeverity(findings: readonly Finding[], failOn: FindingSeverity | undefined): boolean {

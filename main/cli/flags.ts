@@ -1,9 +1,10 @@
 import { type Command, Option } from 'commander'
 import type { ImpersonationOverride } from '#main/cluster/kubeconfig/index.ts'
+import type { RepositorySelection } from '#main/offline/snapshot/workerProtocol.ts'
 import { UsageError } from './exit.ts'
 
 /** Options that the global flags add to every command. */
-export interface GlobalOptions {
+export interface GlobalOptions extends RepositorySelection {
   readonly kubeconfig?: string
   readonly impersonate?: ImpersonationOverride
 }
@@ -44,6 +45,7 @@ export function addGlobalFlags(program: Command): void {
   const help = globalFlags().map(({ flags, description }) => `  ${flags.padEnd(29)}${description}`)
   program.addHelpText('after', `\nGlobal flags (before or after the command):\n${help.join('\n')}`)
   for (const command of program.commands) {
+    if (findOption(command.options, '--snapshot') !== undefined) addRepositoryFlags(command)
     const added = globalFlags().filter(({ long }) => findOption(command.options, long) === undefined)
     const ignored = added.filter(flag => ignoredFlags[command.name()]?.includes(flag.name()))
     for (const flag of added)
@@ -58,6 +60,30 @@ export function addGlobalFlags(program: Command): void {
         command.setOptionValue('impersonate', parseImpersonation(command))
     })
   }
+}
+
+function addRepositoryFlags(command: Command): void {
+  const options = [
+    new Option('--cluster <name>', 'cluster to read, if a repository describes several'),
+    new Option(
+      '--root <folder>',
+      'top folder of the repository; builds read nothing outside it (default: the Git checkout)',
+    ),
+  ]
+  // A repository has no history, and cannot be written to.
+  for (const option of options)
+    command.addOption(option.hideHelp(['apply', 'timeline'].includes(command.name())))
+  command.hook('preAction', () => {
+    const { snapshot, filename, kustomize } = command.opts()
+    const buildsInput =
+      ['trace', 'plan', 'diff', 'audit'].includes(command.name()) && (filename?.length || kustomize)
+    const given = options.find(option => command.getOptionValue(option.name()) !== undefined)
+    // kubectl's --cluster selects a server, so ignoring the flag could send a request to the wrong one.
+    if (given !== undefined && !snapshot?.length && !buildsInput)
+      throw new UsageError(
+        `${given.long} applies only to a repository. To select a live cluster, use --context.`,
+      )
+  })
 }
 
 function parseImpersonation(command: Command): ImpersonationOverride | undefined {
@@ -85,7 +111,6 @@ export function addSourceCommand(program: Command, name: string): Command {
     .command(name)
     .option('--snapshot <path...>', 'read a snapshot (files, folders or archives) instead of a cluster', [])
     .option('--assume-complete', assumeCompleteHelp)
-    .option('--cluster <name>', 'cluster to read, if a repository describes several')
 }
 
 /** The first format is the default. */

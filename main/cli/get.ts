@@ -83,12 +83,12 @@ async function run(
   options: GetOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const { context: contexts = [], snapshot = [] } = options
+  const { context: contexts = [], snapshot = [], cluster, root } = options
   // Reject an unknown context before connecting to any of them.
   if (contexts.length > 0) chooseContexts(engine.kubeconfig.list.get(), contexts)
   const contextOptions = contexts.length === 0 ? [{}] : contexts.map(name => ({ context: name }))
   const sources = await Promise.all(
-    contextOptions.map(option => openSource(engine, { snapshot, ...option }, signal)),
+    contextOptions.map(option => openSource(engine, { snapshot, cluster, root, ...option }, signal)),
   )
   if (options.impersonate && sources.some(({ entry }) => entry.origin !== 'kubeconfig'))
     throw new UsageError('Impersonation requires a kubeconfig context.')

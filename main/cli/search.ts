@@ -67,13 +67,13 @@ async function fetchResults(
   options: SearchOptions,
   signal: AbortSignal,
 ): Promise<SearchResults> {
-  const { context = [], snapshot = [] } = options
+  const { context = [], snapshot = [], cluster, root } = options
   // Reject an unknown context before connecting to any of them.
   if (context.length > 0) chooseContexts(engine.kubeconfig.list.get(), context)
   const contextOptions = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
   await Promise.all(
     contextOptions.map(option =>
-      openSource(engine, { snapshot, ...option }, signal).catch((error: unknown) => {
+      openSource(engine, { snapshot, cluster, root, ...option }, signal).catch((error: unknown) => {
         if (!isAppError(error)) throw error
         if (error.body.kind === 'badConfig') throw new UsageError(error.message, error.body.causes)
         // A context that opened but failed to connect is reported in the results instead.

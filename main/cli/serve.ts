@@ -35,7 +35,7 @@ export async function serveCommand(options: ServeCommandOptions): Promise<void> 
   let initialRoute = ''
   try {
     if (options.snapshot !== undefined) {
-      const { id } = await addSnapshot(engine, options.snapshot, options.assumeComplete)
+      const { id } = await addSnapshot(engine, options.snapshot, options)
       await engine.contexts.open(id)
       initialRoute = `/c/${encodeURIComponent(id)}/overview`
     }

@@ -2,11 +2,11 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { raceWithAbort } from '#main/cluster/session/index.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { ContextEntry } from '#shared/ipc/index.ts'
+import { type ContextEntry, chooseClusterReason } from '#shared/ipc/index.ts'
 import { startEngine } from './engine.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
 import type { GlobalOptions } from './flags.ts'
-import { printProgressLine } from './progress.ts'
+import { printProgressLine, startProgress } from './progress.ts'
 import { chooseContexts, waitUntilReady } from './ready.ts'
 import { addSnapshot, formatSnapshotProblems } from './snapshot.ts'
 import { hangingIndent, printError } from './terminal.ts'
@@ -74,7 +74,8 @@ export async function withEngine<T>(
 }
 
 /** Bad configuration is a usage error. Any other failure leaves the result unknown (exit code 3). */
-function toExitError({ kind, message, causes = [] }: AppErrorBody): UsageError | ExitError {
+function toExitError({ kind, reason, message, causes = [] }: AppErrorBody): UsageError | ExitError {
+  if (reason === chooseClusterReason) return new UsageError(`${message} Choose one with --cluster:`, causes)
   if (kind === 'badConfig') return new UsageError(message, causes)
   printError(message, causes)
   return new ExitError(3)
@@ -98,6 +99,12 @@ export async function openEntry(engine: Engine, entry: ContextEntry): Promise<Ap
     if (!engine.signIns.running.get().some(({ isInteractive }) => isInteractive))
       printProgressLine(progressMessage)
   }, progressDelayMs)
+  const progress = startProgress('Building', 0)
+  const unsubscribe = engine.snapshots.list.subscribe(snapshots => {
+    const status = snapshots.find(({ context }) => context === entry.id)?.status
+    if (status?.phase !== 'loading') progress.end()
+    else if (status.builds) progress.update(status.builds.done, status.builds.total)
+  })
   try {
     const api = await engine.contexts.open(entry.id)
     await waitUntilReady(api)
@@ -105,17 +112,22 @@ export async function openEntry(engine: Engine, entry: ContextEntry): Promise<Ap
     return api
   } catch (error) {
     if (!isAppError(error)) throw error
+    if (error.body.reason === chooseClusterReason) throw toExitError(error.body)
     // A snapshot's error lists only its first problems.
     const causes = new Set([...(error.body.causes ?? []), ...formatSnapshotProblems(engine, entry)])
     throw new AppError({ ...error.body, causes: [...causes] })
   } finally {
     clearTimeout(progressTimer)
+    unsubscribe()
   }
 }
 
 async function resolveEntry(engine: Engine, options: SourceOptions): Promise<ContextEntry> {
   if (options.snapshot.length > 0)
-    return addSnapshot(engine, options.snapshot, options.assumeComplete === true)
+    return addSnapshot(engine, options.snapshot, {
+      ...options,
+      assumeComplete: options.assumeComplete === true,
+    })
   const names = options.context === undefined ? [] : [options.context]
   const [entry] = chooseContexts(engine.kubeconfig.list.get(), names)
   if (entry === undefined) throw new UsageError('No context is available.')

@@ -14,15 +14,23 @@ function folderWith(files: Readonly<Record<string, string>>): string {
   return folder
 }
 
-it('warns that a kustomization in a snapshot was not applied', async () => {
+it('does not pass if a kustomization in a snapshot was not applied', async () => {
   const folder = folderWith({
     'kustomization.yaml': 'resources: [a.yaml]\nnamePrefix: prod-\n',
     'a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, namespace: default}\n',
   })
-  const args = ['trace', '-f', join(folder, 'a.yaml'), '--snapshot', folder, '--assume-complete']
+  const args = [
+    'trace',
+    '-f',
+    join(folder, 'a.yaml'),
+    '--snapshot',
+    join(folder, 'a.yaml'),
+    join(folder, 'kustomization.yaml'),
+    '--assume-complete',
+  ]
   const { code, stderr } = await runCli(args, { home })
-  expect(stderr).toContain('Warning: 1 kustomization file was not applied.')
-  expect(code).toBe(0)
+  expect(stderr).toContain('The kustomization was not applied')
+  expect(code).toBe(2)
 })
 
 it('reports misspelled suite kinds in a folder, but not the inputs of Kyverno tests', async () => {

@@ -63,7 +63,7 @@ export async function resolveEntries(
   const isSnapshotOnly = names.length === 0 && paths.length >= minCount
   const entries = isSnapshotOnly ? [] : [...chooseContexts(engine.kubeconfig.list.get(), names)]
   const given = [...(names.length > 0 ? names : entries.map(({ name }) => name)), ...paths]
-  for (const path of paths) entries.push(await addSnapshot(engine, [path], assumeComplete))
+  for (const path of paths) entries.push(await addSnapshot(engine, [path], { ...options, assumeComplete }))
   const first = entries[reference === undefined ? 0 : given.indexOf(reference)]
   if (first === undefined)
     throw new UsageError('--reference must be one of the values of --context or --snapshot.')

@@ -22,7 +22,7 @@ import {
 import { findKind, requireKind } from './kinds.ts'
 import { defaultNamespace, getNamespaceMismatchError, namespaceOption } from './namespace.ts'
 import { startProgress } from './progress.ts'
-import { openCheckInput, withRepositoryOptions } from './repository/checkInput.ts'
+import { openCheckInput, withCheckedInput } from './repository/checkInput.ts'
 import {
   addCoverage,
   adjustExitCode,
@@ -48,7 +48,7 @@ export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOpt
 const exitCodes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
 
 export function addTraceCommand(program: Command): void {
-  withInputOptions(withRepositoryOptions(addSourceCommand(program, 'trace')))
+  withInputOptions(addSourceCommand(program, 'trace'))
     .description('show how admission handles a request, step by step')
     .addOption(
       new Option(
@@ -94,7 +94,11 @@ async function trace(options: TraceOptions): Promise<void> {
     throw new UsageError('Specify objects with -f or -k, or use --resource and --name.')
   const pending = hasInput(options) ? await openCheckInput(options, true) : undefined
   const oldJson = options.old === undefined ? undefined : await readOldObject(options.old)
-  const { results, coverage } = await withSource(options, async source => {
+  // Other operations need the existing object.
+  const sourceOptions = /^create$/i.test(options.operation ?? 'create')
+    ? withCheckedInput(options, true)
+    : options
+  const { results, coverage } = await withSource(sourceOptions, async source => {
     const input = await pending?.(source, options.namespace)
     const objects = input === undefined ? [null] : await withoutExisting(source, input.getObjects())
     if (options.old !== undefined && objects.length > 1)

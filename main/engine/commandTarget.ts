@@ -16,6 +16,7 @@ export function findCommandTarget(id: ContextId, known: KnownClusters): CommandT
       shell,
       origin: 'snapshot',
       paths: snapshot.paths,
+      ...(snapshot.cluster !== undefined && { cluster: snapshot.cluster }),
       assumeComplete: snapshot.assumeComplete === true,
     }
   const entry = known.contexts.find(context => context.id === id)

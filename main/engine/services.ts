@@ -76,7 +76,7 @@ export async function createServices(options: EngineOptions) {
   const settingsFile = join(folder, 'settings.json')
   const settings = createSettings(settingsFile, { clock })
   const home = homeFolder(env)
-  const snapshots = createSnapshotRegistry(settings, home, log, context => contexts.close(context))
+  const snapshots = createSnapshotRegistry(settings, env, log, context => contexts.close(context))
   const extraContexts = new Observable<readonly ContextEntry[]>([sampleEntry, ...snapshots.entries.get()])
   snapshots.entries.subscribe(entries => extraContexts.set([sampleEntry, ...entries]))
   const kubeconfig = await createKubeconfig({
@@ -178,14 +178,15 @@ function createContextDeps(services: ContextServices, requestLimit: RequestLimit
 
 function createSnapshotRegistry(
   settings: SettingsStore,
-  home: string,
+  env: Readonly<Record<string, string | undefined>>,
   log: Log,
   closeContext: (context: ContextId) => void,
 ): SnapshotRegistry {
   const savedSnapshots = new Observable(settings.value.get().snapshots)
   settings.value.subscribe(({ snapshots }) => savedSnapshots.set(snapshots))
   return new SnapshotRegistry({
-    home,
+    home: homeFolder(env),
+    env,
     saved: savedSnapshots,
     save: snapshots =>
       settings.change({

@@ -14,7 +14,12 @@ export type CommandTarget = { readonly shell: Shell } & (
       /** The files that define the context, in merge order. Empty if the name is enough. */
       readonly kubeconfigs: readonly string[]
     }
-  | { readonly origin: 'snapshot'; readonly paths: readonly string[]; readonly assumeComplete: boolean }
+  | {
+      readonly origin: 'snapshot'
+      readonly paths: readonly string[]
+      readonly assumeComplete: boolean
+      readonly cluster?: string
+    }
   | { readonly origin: 'sample'; readonly id: ContextId }
 )
 
@@ -61,6 +66,7 @@ function getSourceFlags(target: CommandTarget): readonly string[] {
   if (target.origin === 'sample') return ['--context', target.id]
   if (target.origin === 'snapshot') {
     const pathFlags = target.paths.flatMap(path => ['--snapshot', path])
+    if (target.cluster !== undefined) pathFlags.push('--cluster', target.cluster)
     return target.assumeComplete ? [...pathFlags, '--assume-complete'] : pathFlags
   }
   const files = target.kubeconfigs.join(pathSeparators[target.shell])

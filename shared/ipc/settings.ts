@@ -93,6 +93,7 @@ export const settingsSchema = z.strictObject({
       id: z.string(),
       paths: z.array(z.string()),
       assumeComplete: z.literal(true).optional(),
+      cluster: z.string().optional(),
     }),
   ),
   /** The Prometheus Service to query via the API server, by context ID: `namespace/scheme:name:port`. */

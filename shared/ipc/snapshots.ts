@@ -14,6 +14,20 @@ export interface SnapshotProblem {
   readonly isDuplicate?: true
 }
 
+/** The `reason` of the error that asks for one of a repository's clusters. Its `causes` are their names. */
+export const chooseClusterReason = 'ChooseCluster'
+
+/** The folders of a snapshot that were built instead of read as they are. */
+export interface SnapshotRepository {
+  readonly folders: readonly string[]
+  readonly checkedCount: number
+  readonly notCheckedCount: number
+  readonly skippedCount: number
+  /** The first 1,000 parts that were not checked, such as remote charts. Failed builds are in `problems`. */
+  readonly gaps: readonly SnapshotProblem[]
+  readonly assumptions: readonly string[]
+}
+
 /** Loading progress. A snapshot is not read until its context is opened. */
 export type SnapshotStatus =
   | { readonly phase: 'closed' }
@@ -24,6 +38,8 @@ export type SnapshotStatus =
       readonly bytes: number
       /** Null while the size is not known yet. */
       readonly bytesTotal: number | null
+      /** Set while a repository is built. The total grows as deliveries are found. */
+      readonly builds?: { readonly done: number; readonly total: number }
     }
   | {
       readonly phase: 'ready'
@@ -44,14 +60,15 @@ export interface Snapshot {
   readonly paths: readonly string[]
   /** The files are assumed to be the whole cluster. */
   readonly assumeComplete?: true
+  /** The chosen cluster of a repository that describes several. */
+  readonly cluster?: string
+  readonly repository?: SnapshotRepository
   readonly status: SnapshotStatus
   /** The first 1,000 problems from the last load. */
   readonly problems: readonly SnapshotProblem[]
   readonly problemCount: number
   /** Notes about skipped files, e.g. `1,204 log files were skipped.` */
   readonly notes?: readonly string[]
-  /** The notes that can affect an admission verdict. The CLI prints them. */
-  readonly warnings?: readonly string[]
 }
 
 export const snapshots = {
@@ -62,7 +79,10 @@ export const snapshots = {
    * @throws AppError `invalid` if a path does not exist
    */
   'snapshots.add': method<{ readonly context: ContextId }>()(
-    z.strictObject({ paths: z.array(z.string().min(1).max(4096)).min(1).max(100) }),
+    z.strictObject({
+      paths: z.array(z.string().min(1).max(4096)).min(1).max(100),
+      cluster: z.string().min(1).max(4096).optional(),
+    }),
   ),
   /** Sets whether the files are assumed to be the whole cluster. A change closes the context. */
   'snapshots.assumeComplete': method<null>()(

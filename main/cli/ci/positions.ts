@@ -1,6 +1,7 @@
 /** Finds the file and line of an object. docs/reference/output.md has the rules. */
+
 import { existsSync, statSync } from 'node:fs'
-import { join, relative, sep } from 'node:path'
+import { join, relative, resolve, sep } from 'node:path'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { parseApiVersion, textAt } from '#shared/kube/index.ts'
@@ -8,6 +9,7 @@ import { readObjects } from '#shared/manifest/objects.ts'
 import { findPathRange, locateServerField } from '#shared/manifest/pathRange.ts'
 import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
 import type { InputObject } from '../input.ts'
+import type { OpenedSource } from '../session.ts'
 
 export type Locate = (object: ResultObject) => FilePosition | undefined
 
@@ -74,8 +76,28 @@ export function indexObjects(inputs: readonly InputObject[]): Locate {
   }
 }
 
+/**
+ * Creates a report with the positions of a snapshot's objects. The snapshot's worker has those of built objects,
+ * so `create` then runs twice: first to learn which positions it needs.
+ */
+export async function withSnapshotPositions<T>(
+  { engine, entry }: OpenedSource,
+  paths: readonly string[],
+  create: (locate: Locate) => T,
+): Promise<T> {
+  const build = engine.snapshots.getBuild(entry.id)
+  const folders = build?.state.repository?.folders ?? []
+  const locateInFiles = await indexFiles(paths.filter(path => !folders.includes(resolve(path))))
+  if (build === undefined || folders.length === 0) return create(locateInFiles)
+  const needed = new Map<string, ResultObject>()
+  create(object => void needed.set(JSON.stringify(object), object))
+  const found = await build.locate([...needed.values()])
+  const positions = new Map([...needed.keys()].map((key, index) => [key, found[index]]))
+  return create(object => positions.get(JSON.stringify(object)) ?? locateInFiles(object))
+}
+
 /** Archives, and snapshots above the size limit of manifests, have no lines. */
-export async function indexSnapshot(paths: readonly string[]): Promise<Locate> {
+async function indexFiles(paths: readonly string[]): Promise<Locate> {
   const plainPaths = paths.filter(path => !/\.(gz|tgz|tar|zip)$/i.test(path))
   const files = await readManifests(plainPaths, {}).catch((error: unknown) => {
     if (!isAppError(error)) throw error

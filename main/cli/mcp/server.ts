@@ -84,7 +84,12 @@ function getSourceParameters(toolName: string, { sources }: ServerOptions): z.Zo
 
 /** @throws if there is nothing to compare, since `drift` would then add the current context */
 function getSourceFlags(toolName: string, args: ToolArguments, options: ServerOptions): readonly string[] {
-  const { sources, kubeconfig, assumeComplete } = options
+  const { sources, kubeconfig, assumeComplete, cluster, root } = options
+  const snapshotFlags = [
+    ...(assumeComplete ? ['--assume-complete'] : []),
+    ...(cluster === undefined ? [] : [`--cluster=${cluster}`]),
+    ...(root === undefined ? [] : [`--root=${root}`]),
+  ]
   if (toolName === 'test') return []
   const isDrift = toolName === 'drift'
   const allNames = sources.map(({ name }) => name)
@@ -96,7 +101,7 @@ function getSourceFlags(toolName: string, args: ToolArguments, options: ServerOp
     ...chosen.map(({ type, value }) => `--${type}=${value}`),
     ...(isDrift ? [`--reference=${chosen[0]?.value}`] : []),
     ...(kubeconfig === undefined ? [] : [`--kubeconfig=${kubeconfig}`]),
-    ...(assumeComplete && chosen.some(({ type }) => type === 'snapshot') ? ['--assume-complete'] : []),
+    ...(chosen.some(({ type }) => type === 'snapshot') ? snapshotFlags : []),
   ]
 }
 

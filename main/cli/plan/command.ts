@@ -4,7 +4,7 @@ import { ExitError, UsageError } from '../exit.ts'
 import { addSourceCommand, appendValue, outputOption } from '../flags.ts'
 import { hasInput } from '../input.ts'
 import { withManifestOptions } from '../manifests.ts'
-import { openCheckInput, withRepositoryOptions } from '../repository/checkInput.ts'
+import { openCheckInput, withCheckedInput } from '../repository/checkInput.ts'
 import { withSource } from '../session.ts'
 import { type BaseOptions, planAgainstBase } from './base.ts'
 import { forecastChanges } from './forecast.ts'
@@ -16,7 +16,7 @@ interface PlanOptions extends BaseOptions {
 }
 
 export function addPlan(program: Command): void {
-  withManifestOptions(withRepositoryOptions(addSourceCommand(program, 'plan')))
+  withManifestOptions(addSourceCommand(program, 'plan'))
     .description('show what a change would break, without changing anything')
     .option(
       '--base <path>',
@@ -51,7 +51,7 @@ async function plan(options: PlanOptions): Promise<void> {
 
 async function planChange(options: PlanOptions): Promise<PlanOutput> {
   const pending = hasInput(options) ? await openCheckInput(options, false) : null
-  return withSource(options, async source => {
+  return withSource(withCheckedInput(options), async source => {
     const changes = pending && { input: await pending(source, options.namespace) }
     return { api: source.api, result: await forecastChanges(source, changes, options) }
   })

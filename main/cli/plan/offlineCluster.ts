@@ -49,7 +49,11 @@ export async function withOfflineCluster<T>(
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...withRunningPods(known), ...assumed] }),
     )
     const assumeComplete = snapshot === null || options.assumeComplete === true
-    const source = await openSource(engine, { ...options, snapshot: [file], assumeComplete }, signal)
+    const source = await openSource(
+      engine,
+      { ...options, snapshot: [file], cluster: undefined, assumeComplete },
+      signal,
+    )
     return run(source, assumed).finally(() => engine.contexts.close(source.entry.id))
   })
 }

@@ -1,7 +1,6 @@
 /** The input of the commands that only check: manifests, or the folders of a repository. */
 
 import { statSync } from 'node:fs'
-import { type Command, Option } from 'commander'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import {
   BuildTools,
@@ -15,6 +14,7 @@ import {
   readManifestFile,
   sopsMarker,
 } from '#main/offline/repository/index.ts'
+import type { RepositorySelection } from '#main/offline/snapshot/workerProtocol.ts'
 import { once } from '#shared/async/index.ts'
 import { toYamlSafeJson } from '#shared/diff/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
@@ -38,8 +38,8 @@ import { type Coverage, fromOmission, type NotChecked, toNotChecked } from './co
 import { sortForChecks } from './order.ts'
 
 export interface RepositoryOptions extends InputOptions {
-  readonly cluster?: string
-  readonly root?: string
+  readonly cluster?: string | undefined
+  readonly root?: string | undefined
 }
 
 export interface CheckInput {
@@ -54,13 +54,19 @@ export interface CheckInput {
 /** Finishes reading once the cluster is open, because its deliveries can change what the files mean. */
 export type PendingInput = (source: OpenedSource, namespaceFlag: string) => Promise<CheckInput>
 
-export function withRepositoryOptions(command: Command): Command {
-  return command.addOption(
-    new Option(
-      '--root <folder>',
-      'top folder of the repository; builds read nothing outside it (default: the Git checkout)',
-    ),
-  )
+/** Keeps the input out of a snapshot whose deliveries deploy it. */
+export function withCheckedInput<Options extends InputOptions>(
+  options: Options,
+  keepsPolicies = false,
+): Options & RepositorySelection {
+  const { filename = [], kustomize } = options
+  return {
+    ...options,
+    checkedInput: {
+      paths: kustomize === undefined ? filename.flatMap(expandPath) : [kustomize],
+      keepsPolicies,
+    },
+  }
 }
 
 export function isFolder(path: string): boolean {

@@ -1,57 +1,23 @@
 /** Accounts for the parts of the input that a check covered, and those that it did not. */
 
-import type { Omission, OmissionCode, Rendering } from '#main/offline/repository/index.ts'
-import { type KubeObject, type ManifestRef, toManifestRef } from '#shared/kube/index.ts'
-import {
-  type CheckReport,
-  type CheckResult,
-  type FilePosition,
-  formatResultObject,
-} from '#shared/printing/results.ts'
+import { type Coverage, fromOmission, isBuildError, type NotChecked } from '#main/offline/repository/index.ts'
+import { type KubeObject, toManifestRef } from '#shared/kube/index.ts'
+import { type CheckReport, type CheckResult, formatResultObject } from '#shared/printing/results.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { locateInput } from '../ci/positions.ts'
 import type { InputObject } from '../input.ts'
 import { oneLine } from '../terminal.ts'
 
-export interface NotChecked {
-  readonly code: OmissionCode | 'missingCrd'
-  readonly object: ManifestRef
-  readonly reason: string
-  readonly position: FilePosition | undefined
-  /** It is reported, but does not make the result incomplete. */
-  readonly isNote?: boolean
-  readonly isElsewhere?: Omission['isElsewhere']
-}
-
-export interface Coverage extends Pick<Rendering, 'cluster' | 'skipped' | 'assumptions'> {
-  readonly checkedCount: number
-  /** With --base, the objects that are the same on both sides. */
-  readonly unchangedCount?: number
-  readonly notChecked: readonly NotChecked[]
-  /** The objects were built from the files. */
-  readonly isRendered: boolean
-}
+export { type Coverage, fromOmission, type NotChecked }
 
 const maxListed = 5
-
-export function fromOmission({ code, deployer, message, position, isElsewhere }: Omission): NotChecked {
-  const folder = { apiVersion: '', kind: 'Folder', namespace: '', name: deployer.id }
-  return {
-    code,
-    object: deployer.delivery ? toManifestRef(deployer.delivery) : folder,
-    reason: message,
-    isElsewhere,
-    position,
-  }
-}
 
 export function toNotChecked(input: InputObject, code: NotChecked['code'], reason: string): NotChecked {
   const object = { metadata: { name: '' }, ...input.object } as KubeObject
   return { code, object: toManifestRef(object), reason, position: locateInput(input) }
 }
 
-const isError = ({ code, isNote }: NotChecked): boolean =>
-  !isNote && (code === 'buildFailed' || code === 'refused' || code === 'missingTool')
+const isError = ({ code, isNote }: NotChecked): boolean => !isNote && isBuildError(code)
 
 /** 2 if a part of the input is invalid. Otherwise a pass becomes 3 if anything was not checked. */
 export function adjustExitCode(code: number, coverage: Coverage | undefined): number {

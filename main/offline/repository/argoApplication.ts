@@ -76,6 +76,7 @@ export async function renderApplication(
     } catch (error) {
       if (!(error instanceof BuildError)) throw error
       context.build.errors.push(error)
+      context.build.isStopped = true
     }
   }
   return [...objects.values()]

@@ -13,6 +13,8 @@ export class Build {
   readonly assumptions: string[] = []
   /** The build may use files that the reader cannot identify. */
   hasUnknownFiles = false
+  /** An error ended the build, as opposed to leaving out one entry. */
+  isStopped = false
 
   constructor(tools: BuildTools) {
     this.tools = tools

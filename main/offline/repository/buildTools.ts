@@ -50,6 +50,11 @@ export class BuildTools {
     return this.#run('helm', ['template', ...args], files)
   }
 
+  /** Resolves once every program has ended, and its copy is removed. */
+  async settled(): Promise<void> {
+    await Promise.allSettled(this.#outputs.values())
+  }
+
   #find(tool: Tool): string | null {
     const { PATH, Path } = this.#options.env ?? process.env
     return getOrCreate(this.#paths, tool, () => findProgram(tool, PATH ?? Path ?? ''))
@@ -62,6 +67,7 @@ export class BuildTools {
 
   async #runInCopy(name: Tool, args: readonly string[], files: BuildFiles): Promise<string> {
     const { env = process.env, tempFolder, signal } = this.#options
+    signal?.throwIfAborted()
     const path = this.#find(name)
     if (path === null) throw missingToolError(name)
     return withTempFolder(async cwd => {

@@ -61,7 +61,7 @@ export function resolveReference(folder: string, reference: string): string {
 const outsideError = (path: string): BuildError =>
   new BuildError(
     'refused',
-    `${path} is outside the repository, so it was not read. If the repository starts in a parent folder, select that folder or set --root.`,
+    `${path} is outside the repository, so it was not read. If the repository starts in a parent folder, select that folder as the root.`,
   )
 
 /** Lists files depth first. Links to folders are not followed. */

@@ -1,12 +1,13 @@
 /** Reads a repository as the objects that each of its clusters receives. See docs/reference/repositories.md. */
 export { BuildTools } from './buildTools.ts'
 export { type ChangedObject, compareRenderings, type RenderingChanges } from './compare.ts'
+export { type Coverage, fromOmission, isBuildError, type NotChecked } from './coverage.ts'
 export { deploysObjects } from './delivery.ts'
 export { getApplyMode } from './lifecycle.ts'
 export { keyOf, readManifestFile } from './objects.ts'
 export { formatOmission } from './omissions.ts'
 export type { RenderOptions } from './renderer.ts'
-export { chooseClusterReason, Repository } from './repository.ts'
+export { Repository } from './repository.ts'
 export { markEncrypted, sopsMarker } from './sops.ts'
 export type {
   ClusterAccess,

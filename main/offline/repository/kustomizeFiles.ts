@@ -255,7 +255,7 @@ export class KustomizeFiles {
     if (parsed === null || !configs.every(isBuiltInPlugin)) {
       const error = new BuildError(
         'unsupported',
-        `${path ?? 'An inline configuration'} may need a Kustomize plugin, and Gatehouse runs none. Build it yourself, and pipe the result into -f -.`,
+        `${path ?? 'An inline configuration'} may need a Kustomize plugin, and Gatehouse runs none. Build it yourself, and check the output.`,
       )
       this.#build.hasUnknownFiles = true
       if (isGenerator) return this.#omit(layer, entry, error)

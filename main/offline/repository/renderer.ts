@@ -311,6 +311,7 @@ async function attempt(
   } catch (error) {
     if (!(error instanceof BuildError)) throw error
     build.errors.push(error)
+    build.isStopped = true
     // The deliveries in a failed build are not followed.
     build.hasUnknownFiles ||= build.files.values().some(file => /fluxcd\.|argoproj\.io/.test(textOf(file)))
     return []

@@ -57,6 +57,7 @@ export function toRendering({ name, results }: ClusterBuilds, tree: DiskTree, sc
       deployer,
       message,
       position: position ?? locate('spec.path'),
+      dropsLocalObjects: build.isStopped && build.hasUnknownFiles && files.length > 0,
       isElsewhere:
         deployer.delivery !== null &&
         files.length === 0 &&
@@ -74,6 +75,7 @@ export function toRendering({ name, results }: ClusterBuilds, tree: DiskTree, sc
   )
   return {
     cluster: name,
+    files: [...usedFiles].map(path => tree.displayPath(path)),
     objects,
     deployers: results.map(({ deployer }) => deployer),
     omissions: [...omissions, ...conflicts],

@@ -1,6 +1,7 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join, posix, relative, sep } from 'node:path'
 import { AppError } from '#shared/errors/index.ts'
+import { chooseClusterReason } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { findRoot, readGitIdentity } from './checkout.ts'
 import { type ClusterBuilds, splitClusters } from './clusters.ts'
@@ -11,7 +12,7 @@ import { findDeliveryFolders, Renderer, type RenderOptions } from './renderer.ts
 import { toRendering } from './rendering.ts'
 import { type Scan, scanCheckout } from './scan.ts'
 import type { Checkout } from './sources.ts'
-import type { ClusterAccess, Rendering } from './types.ts'
+import type { ClusterAccess, Deployer, Rendering } from './types.ts'
 
 export interface OpenOptions {
   /** Defaults to true. */
@@ -21,9 +22,6 @@ export interface OpenOptions {
   /** Another checkout, which is not read even if it is inside the folders. */
   readonly exclude?: string | undefined
 }
-
-/** The `reason` of the error that asks for a cluster. Its `causes` are the names to choose from. */
-export const chooseClusterReason = 'ChooseCluster'
 
 const inputError = (message: string): AppError => new AppError({ kind: 'badConfig', message })
 
@@ -98,6 +96,17 @@ export class Repository {
     return this.#findOutsideDeliveries(access).filter(
       object => !readsRoot(object) && findDeliveryFolders(this.#checkout, object).some(containsInput),
     )
+  }
+
+  /** The real paths of the selected folders. */
+  get folders(): readonly string[] {
+    return this.#checkout.inputs.map(path => join(this.#checkout.tree.root, path))
+  }
+
+  /** The real paths of the folders that a deployer builds. */
+  findFolders({ delivery, entry }: Deployer): readonly string[] {
+    const folders = delivery === null ? [entry] : findDeliveryFolders(this.#checkout, delivery)
+    return folders.map(path => join(this.#checkout.tree.root, path))
   }
 
   /** False for plain manifests that no delivery of the cluster reads. */
@@ -216,7 +225,7 @@ function chooseClusterError(names: readonly string[], given: string | undefined)
   return new AppError({
     kind: 'badConfig',
     reason: chooseClusterReason,
-    message: `${problem} Choose one with --cluster:`,
+    message: problem,
     causes: names,
   })
 }

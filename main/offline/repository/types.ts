@@ -63,6 +63,8 @@ export interface Omission {
   readonly position: FilePosition | undefined
   /** It is a delivery that read no file of this repository, such as a release of a remote chart. */
   readonly isElsewhere?: boolean
+  /** Manifests of this repository are missing too, as in a kustomization with a remote patch. */
+  readonly dropsLocalObjects?: boolean
   /** Changes if the files or objects that decide the omitted part change. */
   readonly digest: string
 }
@@ -77,6 +79,8 @@ export interface Rendering {
   /** Empty if the repository does not distinguish clusters. */
   readonly cluster: string
   readonly objects: readonly RenderedObject[]
+  /** The files that the builds read, relative to the working folder. */
+  readonly files?: readonly string[]
   readonly deployers: readonly Deployer[]
   readonly omissions: readonly Omission[]
   readonly skipped: readonly SkippedFile[]

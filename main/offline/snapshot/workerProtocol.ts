@@ -1,6 +1,10 @@
+import type { MessagePort } from 'node:worker_threads'
+import type { Coverage } from '#main/offline/repository/index.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { PartialLists, SnapshotProblem, SnapshotStatus } from '#shared/ipc/index.ts'
+import type { PartialLists, SnapshotProblem, SnapshotRepository, SnapshotStatus } from '#shared/ipc/index.ts'
+import type { ResultObject } from '#shared/printing/results.ts'
+import type { BuildGuard } from './building/buildGuard.ts'
 
 /** The worker serves either the built-in sample cluster or a snapshot read from files. */
 export type SnapshotWorkerData = SampleWorkerOptions | SnapshotWorkerOptions
@@ -19,7 +23,32 @@ export interface SnapshotWorkerOptions {
   readonly name: string
   /** Treats the files as the whole cluster, so a missing kind is empty rather than unknown. */
   readonly assumeComplete?: boolean
+  readonly build?: BuildOptions
 }
+
+/** The files and folders that a command checks against the snapshot. */
+export interface CheckedInput {
+  readonly paths: readonly string[]
+  /** The input's policies stay in the snapshot, so that they apply to its other objects. */
+  readonly keepsPolicies: boolean
+}
+
+export interface RepositorySelection {
+  readonly cluster?: string | undefined
+  readonly root?: string | undefined
+  readonly checkedInput?: CheckedInput | undefined
+}
+
+export interface BuildOptions extends RepositorySelection {
+  readonly namespace?: string | undefined
+  readonly env?: Readonly<Record<string, string | undefined>>
+  readonly tempFolder?: string
+  readonly guard?: BuildGuard
+}
+
+export type SnapshotWorkerRequest =
+  | { readonly kind: 'cancel' }
+  | { readonly kind: 'locate'; readonly objects: readonly ResultObject[]; readonly replyPort: MessagePort }
 
 export type SnapshotLoadProgress = Omit<Extract<SnapshotStatus, { phase: 'loading' }>, 'phase'>
 
@@ -27,7 +56,7 @@ export interface SnapshotLoadReport {
   readonly problems: readonly SnapshotProblem[]
   readonly problemCount: number
   readonly notes: readonly string[]
-  readonly warnings?: readonly string[]
+  readonly repository?: SnapshotRepository
 }
 
 export type SnapshotWorkerMessage =
@@ -43,6 +72,7 @@ export type SnapshotWorkerMessage =
       readonly latestTimestamp: number
       readonly partialLists: PartialLists
       readonly hasDataLoss: boolean
+      readonly coverage: Coverage | undefined
       readonly report: SnapshotLoadReport
     }
   | { readonly kind: 'failed'; readonly error: AppErrorBody; readonly report: SnapshotLoadReport }

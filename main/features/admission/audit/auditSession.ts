@@ -1,5 +1,6 @@
 import { listObjectPages, type ObjectList } from '#main/cluster/api/index.ts'
 import type { SnapshotChecks } from '#main/cluster/live/index.ts'
+import { getSnapshotGap } from '#main/cluster/session/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { maskSecretsIn } from '#main/platform/secrets/index.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
@@ -399,6 +400,10 @@ export class AuditSession {
   async #auditObjects(): Promise<void> {
     const { isBackground, namespaces } = this.#request
     const resources = this.#progress?.resources ?? []
+    for (const info of resources) {
+      const gap = getSnapshotGap(this.#options.api.session, info)
+      if (gap !== undefined) this.#addListGap(info, gap)
+    }
     if (isBackground) checkBackgroundLimit('resources', resources.length)
     const { signal } = this.#readController
     const { total, lists } = await countObjects(
@@ -446,14 +451,17 @@ export class AuditSession {
       .then(({ value }) => value ?? null)
       .catch((error: unknown) => {
         if (!isAppError(error) || isCanceled(error)) throw error
-        const isEngineOnly = this.#progress?.engineResources.includes(`${info.group}/${info.resource}`)
-        if (isEngineOnly) this.#engineGaps.push(error.body.message)
-        else this.#addGap(error.body)
+        this.#addListGap(info, error.body)
         return null
       })
     // The catch avoids an unhandled rejection if a prefetched page is never awaited.
     pendingPage.then(page => preloadNamespaces(this.#loader, page?.items ?? [])).catch(() => undefined)
     return pendingPage
+  }
+
+  #addListGap({ group, resource }: ResourceInfo, error: AppErrorBody): void {
+    if (this.#progress?.engineResources.includes(`${group}/${resource}`)) this.#engineGaps.push(error.message)
+    else this.#addGap(error)
   }
 
   #addGap(error: AppErrorBody): void {

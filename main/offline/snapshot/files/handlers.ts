@@ -10,7 +10,9 @@ import type { SnapshotRegistry } from './snapshotRegistry.ts'
 export function snapshotHandlers(registry: SnapshotRegistry, home: string): HandlersOf<'snapshots'> {
   return {
     'snapshots.list': (_params, notify) => observeState(registry.list, notify),
-    'snapshots.add': async ({ paths }) => ({ context: await registry.add(paths, { persist: true }) }),
+    'snapshots.add': async ({ paths, cluster }) => ({
+      context: await registry.add(paths, { persist: true, cluster }),
+    }),
     'snapshots.assumeComplete': async ({ context, assumeComplete }) =>
       registry.setComplete(context, assumeComplete),
     'snapshots.remove': async ({ context }) => registry.remove(context),

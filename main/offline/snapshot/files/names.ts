@@ -1,8 +1,15 @@
 import path from 'node:path'
 
-/** Names each snapshot after its file. Duplicates get the folder name, then a number. */
-export function getSnapshotNames(pathLists: readonly (readonly string[])[]): readonly string[] {
-  const names = pathLists.map(getUnqualifiedName)
+/** Names each snapshot after its file, and its chosen cluster. Duplicates get the folder name, then a number. */
+export function getSnapshotNames(
+  pathLists: readonly (readonly string[])[],
+  clusters: readonly (string | undefined)[] = [],
+): readonly string[] {
+  const names = pathLists.map((paths, index) =>
+    clusters[index] === undefined
+      ? getUnqualifiedName(paths)
+      : `${clusters[index]} (${getUnqualifiedName(paths)})`,
+  )
   const qualifiedNames = pathLists.map((paths, index) => {
     const name = names[index] ?? ''
     if (names.filter(other => other === name).length === 1) return name

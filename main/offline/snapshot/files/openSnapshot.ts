@@ -1,19 +1,30 @@
 import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import type { Worker } from 'node:worker_threads'
+import { dirname } from 'node:path'
+import { MessageChannel, type Worker } from 'node:worker_threads'
+import type { Coverage } from '#main/offline/repository/index.ts'
 import { isOutOfMemory, spawnWorker } from '#main/platform/workers/spawn.ts'
 import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
 import type { PartialLists, Snapshot } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
 import { createPrivateAddress, type SocketAddress } from '../address.ts'
+import { createBuildGuard, stopWorker } from '../building/buildGuard.ts'
 import { getMemoryLimit, outOfMemoryError } from '../memory.ts'
-import { defaultWorkerUrl, type SnapshotWorkerData, type SnapshotWorkerMessage } from '../workerProtocol.ts'
+import {
+  type BuildOptions,
+  defaultWorkerUrl,
+  type SnapshotWorkerData,
+  type SnapshotWorkerMessage,
+  type SnapshotWorkerRequest,
+} from '../workerProtocol.ts'
 
 export interface OpenSnapshotOptions {
   readonly context: ContextId
   readonly name: string
   readonly paths: readonly string[]
   readonly assumeComplete?: boolean
+  readonly build?: BuildOptions
   readonly log: (text: string) => void
   /** Called when `state` changes. */
   readonly onChange: () => void
@@ -21,11 +32,11 @@ export interface OpenSnapshotOptions {
   readonly heapLimitMb?: number
 }
 
-type LoadState = Pick<Snapshot, 'status' | 'problems' | 'problemCount' | 'notes' | 'warnings'>
+type LoadState = Pick<Snapshot, 'status' | 'problems' | 'problemCount' | 'notes' | 'repository'>
 
 /**
  * Owns the worker that loads a snapshot and serves it on a private socket. The worker starts on the first
- * call to `ready`, and `close` terminates it immediately.
+ * call to `ready`, and `close` terminates it and its builds.
  */
 export class OpenSnapshot {
   readonly #options: OpenSnapshotOptions
@@ -35,6 +46,8 @@ export class OpenSnapshot {
   /** Has no effect once `#ready` has settled. */
   #rejectReady: (error: AppError) => void = () => undefined
   #isClosed = false
+  #guard = createBuildGuard()
+  #coverage: Coverage | undefined
   #isDamaged = false
   #partialLists: PartialLists | undefined
   #state: LoadState = { status: { phase: 'closed' }, problems: [], problemCount: 0 }
@@ -66,6 +79,21 @@ export class OpenSnapshot {
     return this.#partialLists
   }
 
+  get coverage(): Coverage | undefined {
+    return this.#coverage
+  }
+
+  /** The positions of built objects, in the same order. */
+  locate(objects: readonly ResultObject[]): Promise<readonly (FilePosition | undefined)[]> {
+    const worker = this.#worker
+    if (worker === null || this.#coverage === undefined) return Promise.resolve([])
+    const { port1, port2: replyPort } = new MessageChannel()
+    return new Promise<readonly (FilePosition | undefined)[]>(resolve => {
+      port1.once('message', resolve).once('close', () => resolve([]))
+      worker.postMessage({ kind: 'locate', objects, replyPort } satisfies SnapshotWorkerRequest, [replyPort])
+    }).finally(() => port1.close())
+  }
+
   get isDamaged(): boolean {
     return this.#isDamaged
   }
@@ -78,7 +106,7 @@ export class OpenSnapshot {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#rejectReady(this.#closedError())
-    await this.#worker?.terminate()
+    if (this.#worker !== null) await stopWorker(this.#worker, this.#guard)
     await (await this.#address)?.remove()
   }
 
@@ -104,7 +132,21 @@ export class OpenSnapshot {
     // A failed worker leaves its socket behind.
     if (process.platform !== 'win32') await rm(socketPath, { force: true })
     if (this.#isClosed) return
-    const workerData: SnapshotWorkerData = { mode: 'snapshot', socketPath, paths, name, assumeComplete }
+    this.#guard = createBuildGuard()
+    // The socket's folder is removed even if the worker crashes.
+    const build = {
+      ...this.#options.build,
+      guard: this.#guard,
+      ...(process.platform !== 'win32' && { tempFolder: dirname(socketPath) }),
+    }
+    const workerData: SnapshotWorkerData = {
+      mode: 'snapshot',
+      socketPath,
+      paths,
+      name,
+      assumeComplete,
+      build,
+    }
     const worker = spawnWorker({
       url: defaultWorkerUrl,
       memoryMb: heapLimitMb,
@@ -132,6 +174,7 @@ export class OpenSnapshot {
         return
       case 'read': {
         const { fileCount, objectCount, kindCount, includedKinds, latestTimestamp, report } = message
+        this.#coverage = message.coverage
         this.#isDamaged = message.hasDataLoss
         this.#partialLists = Object.keys(message.partialLists).length > 0 ? message.partialLists : undefined
         this.#setState(
@@ -167,9 +210,15 @@ export class OpenSnapshot {
 
   #setState(
     status: LoadState['status'],
-    { problems, problemCount, notes, warnings }: Omit<LoadState, 'status'>,
+    { problems, problemCount, notes, repository }: Omit<LoadState, 'status'>,
   ): void {
-    this.#state = { status, problems, problemCount, ...(notes && { notes }), ...(warnings && { warnings }) }
+    this.#state = {
+      status,
+      problems,
+      problemCount,
+      ...(notes && { notes }),
+      ...(repository && { repository }),
+    }
     this.#options.onChange()
   }
 

@@ -5,6 +5,7 @@ import { Observable, type ReadonlyObservable, type Unsubscribe } from '#shared/a
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextEntry, SessionState, Snapshot } from '#shared/ipc/index.ts'
 import { type ContextId, omitUndefined } from '#shared/kube/index.ts'
+import type { BuildOptions, RepositorySelection } from '../workerProtocol.ts'
 import { getSnapshotNames } from './names.ts'
 import { OpenSnapshot } from './openSnapshot.ts'
 
@@ -12,11 +13,14 @@ export interface SavedSnapshot {
   readonly id: ContextId
   readonly paths: readonly string[]
   readonly assumeComplete?: true | undefined
+  readonly cluster?: string | undefined
 }
 
 export interface SnapshotRegistryOptions {
   /** The user's home folder, for paths that begin with `~/`. */
   readonly home: string
+  /** Has the PATH in which kustomize and helm are found. */
+  readonly env?: BuildOptions['env']
   /** Snapshots saved in the settings, in the order they were added. */
   readonly saved: ReadonlyObservable<readonly SavedSnapshot[]>
   /** Writes the list to the settings, which then updates `saved`. */
@@ -57,6 +61,8 @@ export class SnapshotRegistry {
   #transient: readonly SavedSnapshot[] = []
   /** Overrides the stored `assumeComplete` until the program ends. */
   readonly #completeOverrides = new Map<ContextId, boolean>()
+  /** The parts of a selection that only the command line sets, and that are not saved. */
+  readonly #selections = new Map<ContextId, RepositorySelection>()
 
   constructor(options: SnapshotRegistryOptions) {
     this.#options = options
@@ -72,9 +78,22 @@ export class SnapshotRegistry {
    * Registers the paths as one context.
    * @throws AppError `invalid` if a path does not exist
    */
-  async add(inputPaths: readonly string[], { persist }: { readonly persist: boolean }): Promise<ContextId> {
+  async add(
+    inputPaths: readonly string[],
+    { persist, cluster, ...selection }: RepositorySelection & { readonly persist: boolean },
+  ): Promise<ContextId> {
     const paths = await Promise.all(inputPaths.map(input => resolveExistingPath(input, this.#options.home)))
-    const snapshot = { id: computeContextId(paths), paths: [...new Set(paths)] }
+    const snapshot = {
+      id: computeContextId(paths, cluster),
+      paths: [...new Set(paths)],
+      ...omitUndefined({ cluster }),
+    }
+    // A cluster that is chosen in the window keeps the flags of `serve`.
+    const unchosen = computeContextId(paths, undefined)
+    if (!this.#selections.has(snapshot.id))
+      this.#selections.set(snapshot.id, { ...this.#selections.get(unchosen), ...selection })
+    if (!this.has(snapshot.id) && this.#completeOverrides.get(unchosen))
+      this.#completeOverrides.set(snapshot.id, true)
     const { saved, save } = this.#options
     if (persist) {
       if (!saved.get().some(({ id }) => id === snapshot.id)) save([...saved.get(), snapshot])
@@ -90,6 +109,7 @@ export class SnapshotRegistry {
     this.close(context)
     const { saved, save } = this.#options
     this.#completeOverrides.delete(context)
+    this.#selections.delete(context)
     this.#transient = this.#transient.filter(({ id }) => id !== context)
     if (saved.get().some(({ id }) => id === context)) save(saved.get().filter(({ id }) => id !== context))
     this.#publishAll()
@@ -107,8 +127,8 @@ export class SnapshotRegistry {
     this.#completeOverrides.set(context, isComplete)
     if (this.#openSnapshots.has(context)) closeContext(context)
     this.close(context)
-    const update = ({ id, paths }: SavedSnapshot): SavedSnapshot =>
-      isComplete ? { id, paths, assumeComplete: true } : { id, paths }
+    const update = ({ assumeComplete: _previous, ...rest }: SavedSnapshot): SavedSnapshot =>
+      isComplete ? { ...rest, assumeComplete: true } : rest
     if (persist) save(saved.get().map(snapshot => (snapshot.id === context ? update(snapshot) : snapshot)))
     this.#publishList()
   }
@@ -131,6 +151,11 @@ export class SnapshotRegistry {
         partialLists: openSnapshot.partialLists,
       }),
     }
+  }
+
+  /** What an open snapshot built from repositories. */
+  getBuild(context: ContextId): Pick<OpenSnapshot, 'coverage' | 'locate' | 'state'> | undefined {
+    return this.#openSnapshots.get(context)
   }
 
   /** Allows a snapshot that failed to load to be read again. Has no effect otherwise. */
@@ -165,11 +190,12 @@ export class SnapshotRegistry {
   }
 
   #open(snapshot: SavedSnapshot): OpenSnapshot {
-    const { log, folder: socketFolder } = this.#options
+    const { log, env, folder: socketFolder } = this.#options
     const openSnapshot = new OpenSnapshot({
       context: snapshot.id,
       name: this.list.get().find(({ context }) => context === snapshot.id)?.name ?? '',
       paths: snapshot.paths,
+      build: { ...this.#selections.get(snapshot.id), cluster: snapshot.cluster, ...(env && { env }) },
       assumeComplete: this.isComplete(snapshot.id),
       log,
       onChange: () => this.#publishList(),
@@ -203,12 +229,16 @@ export class SnapshotRegistry {
 
   #publishList(): void {
     const snapshots = this.#all()
-    const names = getSnapshotNames(snapshots.map(({ paths }) => paths))
+    const names = getSnapshotNames(
+      snapshots.map(({ paths }) => paths),
+      snapshots.map(({ cluster }) => cluster),
+    )
     this.list.set(
-      snapshots.map(({ id, paths }, index) => ({
+      snapshots.map(({ id, paths, cluster }, index) => ({
         context: id,
         name: names[index] ?? id,
         paths,
+        ...omitUndefined({ cluster }),
         ...(this.isComplete(id) ? { assumeComplete: true as const } : {}),
         ...(this.#openSnapshots.get(id)?.state ?? closedState),
       })),
@@ -217,8 +247,11 @@ export class SnapshotRegistry {
 }
 
 /** The ID does not depend on the order of the paths. */
-function computeContextId(paths: readonly string[]): ContextId {
-  const text = [...new Set(paths)].sort().join('\n')
+function computeContextId(paths: readonly string[], cluster: string | undefined): ContextId {
+  const text = [...new Set(paths)]
+    .sort()
+    .concat(cluster === undefined ? [] : `\0${cluster}`)
+    .join('\n')
   return `snapshot-${createHash('sha256').update(text).digest('hex').slice(0, 20)}`
 }
 

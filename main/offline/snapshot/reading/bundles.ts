@@ -39,9 +39,10 @@ export class Bundles {
   /** @param type null for custom resources, whose failure is recorded on their CRDs */
   addFailure(type: KnownKind | null, path: string): void {
     const name = toPosixPath(path).split('/').slice(-2).join('/')
-    this.failedLists[type ? keyOf(type) : 'apiextensions.k8s.io/customresourcedefinitions'] = toError(
-      `The bundle's collector could not list all ${type?.resource ?? 'custom resources'}. See ${name}.`,
-    )
+    this.failedLists[type ? keyOf(type) : 'apiextensions.k8s.io/customresourcedefinitions'] =
+      partialListError(
+        `The bundle's collector could not list all ${type?.resource ?? 'custom resources'}. See ${name}.`,
+      )
   }
 
   /** Sonobuoy records its label selector and its failed queries in files of its own. */
@@ -59,7 +60,7 @@ export class Bundles {
 
   /** The lists of which the bundles have only a selection, such as a Secret outside their resource folders. */
   findSelections(buckets: Iterable<CollectedKind>): PartialLists {
-    if (this.#selection !== undefined) return { '*': toError(this.#selection) }
+    if (this.#selection !== undefined) return { '*': partialListError(this.#selection) }
     const lists: Record<string, AppErrorBody> = {}
     for (const { group, kind, objects } of this.#roots.size > 0 ? buckets : []) {
       const type = this.#kinds.findInAnyVersion(group, kind)
@@ -67,7 +68,7 @@ export class Bundles {
       const isListed =
         files.length === 0 ||
         files.some(file => parseLayoutPath(file, this.#kinds) !== null || !this.#contains(file))
-      if (type !== null && !isListed) lists[keyOf(type)] = toError(selectionMessage)
+      if (type !== null && !isListed) lists[keyOf(type)] = partialListError(selectionMessage)
     }
     return lists
   }
@@ -85,6 +86,6 @@ function keyOf({ group, resource }: KnownKind): string {
   return `${group}/${resource}`
 }
 
-function toError(message: string): AppErrorBody {
+export function partialListError(message: string): AppErrorBody {
   return { kind: 'invalid', reason: 'PartialSnapshot', message }
 }

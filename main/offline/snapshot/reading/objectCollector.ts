@@ -1,3 +1,4 @@
+import { deploysObjects } from '#main/offline/repository/delivery.ts'
 import type { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { findKindCaseError } from '#shared/kinds/index.ts'
@@ -17,7 +18,7 @@ import { listItems } from '#shared/manifest/lists.ts'
 import { notAnObjectMessage } from '#shared/manifest/parse.ts'
 import { Bundles } from './bundles.ts'
 import { withInferredType } from './inferType.ts'
-import { isKustomizeConfig } from './kustomization.ts'
+import { isKustomizationFile, isKustomizeConfig } from './kustomization.ts'
 import type { LayoutFile } from './layouts.ts'
 import { normalizeObject } from './normalizeObject.ts'
 import type { PathHint } from './pathHint.ts'
@@ -55,6 +56,8 @@ export interface KindBucket extends GroupVersionKind {
   plural: string
 }
 
+const valuesFilePattern = /\bvalues\b[\w.-]*\.ya?ml$/
+
 /** Thrown when the collected objects exceed the memory limit. */
 export class SnapshotTooLargeError extends Error {}
 
@@ -63,6 +66,8 @@ export class ObjectCollector {
   readonly kinds = new Map<string, KindBucket>()
   /** Files that contain Kustomize configuration instead of objects. */
   readonly kustomizations = new Set<string>()
+  /** Files with a delivery or a SOPS object that was not exported from a cluster. */
+  readonly sourceFiles = new Set<string>()
   readonly bundles: Bundles
   readonly #problems: Problems
   readonly #builtInKinds: BuiltInKinds
@@ -117,6 +122,7 @@ export class ObjectCollector {
     message: string,
     isUnrelated = false,
   ): void {
+    if (isUnrelated && valuesFilePattern.test(file)) return
     if (!this.bundles.isAuxiliary(file))
       this.#problems.addNonObject(file, line, message, isUnrelated && !layout?.root)
   }
@@ -161,6 +167,14 @@ export class ObjectCollector {
       this.#problems.add(file, line, `The ${tooLongField} of this ${kind} is too long.`)
       return
     }
+    if (group === 'kustomize.config.k8s.io' && isKustomizationFile(file)) this.kustomizations.add(file)
+    if (
+      !metadata.uid &&
+      !metadata.creationTimestamp &&
+      ('sops' in value ||
+        (deploysObjects(value as KubeObject) && Object.keys(fieldsOf(value.status)).length === 0))
+    )
+      this.sourceFiles.add(file)
     const builtInKind = this.#builtInKinds.find(group, version, kind)
     const declaredNamespace = stringOf(metadata.namespace)
     const namespace =

@@ -61,6 +61,13 @@ export class Problems {
     }
   }
 
+  clear(): void {
+    this.#items = []
+    this.#nonObjects.clear()
+    this.#count = 0
+    this.#harmlessCount = 0
+  }
+
   /** Adds a problem at the top, so it is listed even beyond `maxProblems`. For limits that stop the read. */
   addFirst(file: string, message: string): void {
     this.#count++

@@ -1,9 +1,12 @@
 import { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import type { PartialLists } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import type { SnapshotLoadProgress } from '../workerProtocol.ts'
+import type { BuiltFolders } from '../building/builtFolders.ts'
+import type { OpenedFolders } from '../building/renderFolders.ts'
+import { findSourceFolders, isMostlyExported, isWithin, listBuildFiles } from '../building/sourceFolders.ts'
+import type { BuildOptions, SnapshotLoadProgress } from '../workerProtocol.ts'
 import { checkArchiveLimits } from './archiveTotals.ts'
-import { listFiles } from './files.ts'
+import { type DiskFile, listFiles } from './files.ts'
 import { finalizeSnapshot, type LoadedSnapshot } from './finalize.ts'
 import { defaultLimits, type Limits } from './limits.ts'
 import { LogFiles } from './logFiles.ts'
@@ -14,6 +17,7 @@ import { type ReadStats, SnapshotFileReader } from './snapshotFileReader.ts'
 export interface ReadSnapshotOptions {
   readonly paths: readonly string[]
   readonly limits?: Limits
+  readonly build?: BuildOptions
   /** Called at most ten times per second. */
   readonly onProgress?: (progress: SnapshotLoadProgress) => void
 }
@@ -25,9 +29,8 @@ export interface ReadSnapshotResult extends LoadedSnapshot {
   /** The latest timestamp in any object, in milliseconds since the epoch, or 0. */
   readonly latestTimestamp: number
   readonly notes: readonly string[]
-  /** The subset of `notes` about omissions that can affect admission results. */
-  readonly warnings: readonly string[]
   readonly logs: LogFiles
+  readonly built: BuiltFolders | undefined
   /** Lists of which a bundle has only a selection. */
   readonly selections: PartialLists
   /** Lists that a bundle's collector could not read. */
@@ -35,70 +38,133 @@ export interface ReadSnapshotResult extends LoadedSnapshot {
 }
 
 const progressIntervalMs = 100
+const notAppliedMessage =
+  'The kustomization was not applied, so its patches are missing. Open its own folder, extracted from any archive, or the output of `kubectl kustomize`.'
 
 /**
  * Reads all objects under the paths, adding per-file errors to `problems`.
  * @throws LimitExceededError or SnapshotTooLargeError if the whole snapshot exceeds a limit
  */
 export async function readSnapshot(
-  { paths, limits = defaultLimits, onProgress = () => undefined }: ReadSnapshotOptions,
+  options: ReadSnapshotOptions,
   problems: Problems,
 ): Promise<ReadSnapshotResult> {
-  const builtInKinds = new BuiltInKinds()
-  const collector = new ObjectCollector(problems, builtInKinds, limits.totalObjectBytes)
+  const { paths, limits = defaultLimits, build = {} } = options
+  const kinds = new BuiltInKinds()
+  const open = async (folders: readonly string[]): Promise<readonly OpenedFolders[]> =>
+    folders.length === 0 ? [] : (await import('../building/renderFolders.ts')).openFolders(folders, build)
+  const files = await listFiles(paths, problems, limits)
+  const listingProblems = [...problems.items]
+  let opened = await open(findSourceFolders(paths, listBuildFiles(files), files, kinds))
+  const named = opened.flatMap(({ folders }) => folders)
+  const plainFiles =
+    named.length === 0 ? files : files.filter(({ path }) => !named.some(folder => isWithin(path, folder)))
+  const plain = createReading(options, problems, kinds)
+  await plain.read(plainFiles)
+  // A folder with deliveries and no kustomization is recognized only by its objects.
+  const found = findSourceFolders(paths, [...plain.collector.sourceFiles], files, kinds).filter(
+    folder => !isMostlyExported(folder, plain.collector),
+  )
+  if (found.length > 0) opened = await open([...named, ...found])
+  if (opened.length === 0) return toResult(plain, problems, kinds, undefined)
+
+  // The builds can use files that were just read as they are, so start again.
+  plain.collector.kinds.clear()
+  problems.clear()
+  for (const { file, message } of listingProblems) problems.add(file, 0, message)
+  const { renderFolders } = await import('../building/renderFolders.ts')
+  const { addRenderings } = await import('../building/builtFolders.ts')
+  const reading = createReading(options, problems, kinds)
+  reading.reportProgress({ done: 0, total: 0 })
+  const renderings = await renderFolders(opened, build, (done, total) =>
+    reading.reportProgress({ done, total }),
+  )
+  const built = addRenderings(
+    opened.flatMap(({ folders }) => folders),
+    renderings,
+    reading.collector,
+    problems,
+    kinds,
+  )
+  await reading.read(files.filter(({ path }) => paths.includes(path) || !built.covers(path)))
+  return toResult(reading, problems, kinds, built)
+}
+
+interface Reading {
+  readonly collector: ObjectCollector
+  readonly stats: ReadStats
+  readonly logs: LogFiles
+  reportProgress(builds?: SnapshotLoadProgress['builds']): void
+  read(files: readonly DiskFile[]): Promise<void>
+}
+
+function createReading(
+  { limits = defaultLimits, onProgress }: ReadSnapshotOptions,
+  problems: Problems,
+  kinds: BuiltInKinds,
+): Reading {
+  const collector = new ObjectCollector(problems, kinds, limits.totalObjectBytes)
   const stats: ReadStats = { files: 0, bytes: 0, skippedLogs: 0, skippedFiles: 0, archiveEntries: 0 }
+  const logs = new LogFiles()
   let bytesTotal: number | null = null
   let lastReportedAt = 0
-  const reportProgress = (): void => {
+  const reportProgress: Reading['reportProgress'] = builds => {
     const now = performance.now()
     if (now - lastReportedAt < progressIntervalMs) return
     lastReportedAt = now
-    onProgress({ fileCount: stats.files, objectCount: collector.objectCount, bytes: stats.bytes, bytesTotal })
+    onProgress?.({
+      fileCount: stats.files,
+      objectCount: collector.objectCount,
+      bytes: stats.bytes,
+      bytesTotal,
+      ...(builds && { builds }),
+    })
   }
-  const files = await listFiles(paths, problems, limits)
-  bytesTotal = files.reduce((sum, { bytes }) => sum + bytes, 0)
-  const logs = new LogFiles()
-  const archiveError = await checkArchiveLimits(files, limits)
-  const reader = new SnapshotFileReader({
-    collector,
-    problems,
-    limits,
-    stats,
-    logs,
-    onProgress: reportProgress,
-    archiveError,
-  })
-  for (const file of files) await reader.read(file)
+  const read: Reading['read'] = async files => {
+    bytesTotal = files.reduce((sum, { bytes }) => sum + bytes, 0)
+    const archiveError = await checkArchiveLimits(files, limits)
+    const reader = new SnapshotFileReader({
+      collector,
+      problems,
+      limits,
+      stats,
+      logs,
+      onProgress: reportProgress,
+      archiveError,
+    })
+    for (const file of files) await reader.read(file)
+  }
+  return { collector, stats, logs, reportProgress, read }
+}
+
+function toResult(
+  { collector, stats, logs }: Reading,
+  problems: Problems,
+  builtInKinds: BuiltInKinds,
+  built: BuiltFolders | undefined,
+): ReadSnapshotResult {
   const { kubeletVersion, latestTimestamp, bundles } = collector
   problems.dismissNonObjects(file => bundles.isAuxiliary(file))
   const selections = bundles.findSelections(collector.kinds.values())
   const snapshot = finalizeSnapshot(collector, builtInKinds)
-  const warnings = buildWarnings(collector.kustomizations.size)
+  for (const file of collector.kustomizations) problems.add(file, 0, notAppliedMessage)
   return {
     ...snapshot,
-    files: stats.files,
+    built,
+    files: stats.files + (built?.fileCount ?? 0),
     kubeletVersion,
     latestTimestamp,
     logs,
-    selections,
-    failedLists: bundles.failedLists,
-    notes: buildNotes(stats, snapshot, logs, warnings),
-    warnings,
+    selections: { ...selections, ...built?.selections },
+    failedLists: { ...bundles.failedLists, ...built?.failedLists },
+    notes: buildNotes(stats, snapshot, logs),
   }
-}
-
-function buildWarnings(kustomizationCount: number): readonly string[] {
-  if (kustomizationCount === 0) return []
-  return [
-    `${pluralize(kustomizationCount, 'kustomization file was', 'kustomization files were')} not applied. To include patches and generated objects, open the output of \`kubectl kustomize\`.`,
-  ]
 }
 
 function buildNotes(
   { skippedLogs, skippedFiles }: ReadStats,
   { addedNamespaces }: LoadedSnapshot,
   logFiles: LogFiles,
-  warnings: readonly string[],
 ): readonly string[] {
   const { size: logCount, truncatedCount, skippedCount } = logFiles
   return [
@@ -111,7 +177,6 @@ function buildNotes(
     skippedLogs > 0 && `${pluralize(skippedLogs, 'log was', 'logs were')} skipped.`,
     skippedFiles > 0 &&
       `${pluralize(skippedFiles, 'other file contains', 'other files contain')} no objects.`,
-    ...warnings,
     addedNamespaces > 0 &&
       `${pluralize(addedNamespaces, 'namespace was', 'namespaces were')} inferred from the metadata of other objects.`,
   ].filter(note => note !== false)

@@ -1,11 +1,14 @@
+import { parentPort } from 'node:worker_threads'
 import { createSnapshotServer } from '#main/offline/simulator/server/index.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
+import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import type { BuiltFolders } from '../building/builtFolders.ts'
 import { getMemoryLimit, outOfMemoryError } from '../memory.ts'
 import type {
   SnapshotLoadProgress,
   SnapshotLoadReport,
   SnapshotWorkerMessage,
   SnapshotWorkerOptions,
+  SnapshotWorkerRequest,
 } from '../workerProtocol.ts'
 import { LimitExceededError } from './files.ts'
 import { defaultLimits } from './limits.ts'
@@ -16,7 +19,7 @@ import { createSnapshotPodLogs } from './snapshotLogs.ts'
 
 /** Reads a snapshot, reports the result and serves it until the worker is terminated. */
 export async function serveSnapshot(
-  { paths, name, socketPath, assumeComplete = false }: SnapshotWorkerOptions,
+  { paths, name, socketPath, assumeComplete = false, build = {} }: SnapshotWorkerOptions,
   postMessage: (message: SnapshotWorkerMessage) => void,
 ): Promise<void> {
   const problems = new Problems()
@@ -24,7 +27,7 @@ export async function serveSnapshot(
     problems: problems.items,
     problemCount: problems.count,
     notes: snapshot?.notes ?? [],
-    ...(snapshot?.warnings.length ? { warnings: snapshot.warnings } : {}),
+    ...(snapshot?.built && { repository: snapshot.built.summary }),
   })
   try {
     const limits = {
@@ -32,10 +35,14 @@ export async function serveSnapshot(
       totalObjectBytes: Math.min(defaultLimits.totalObjectBytes, getMemoryLimit()),
     }
     const onProgress = (progress: SnapshotLoadProgress): void => postMessage({ kind: 'progress', progress })
-    const snapshot = await readSnapshot({ paths, limits, onProgress }, problems)
+    const snapshot = await readSnapshot({ paths, limits, onProgress, build }, problems)
     const { files: fileCount, objectCount, kindCount, includedKinds, latestTimestamp } = snapshot
     if (objectCount === 0) {
-      postMessage({ kind: 'failed', error: noObjectsError(name, problems), report: buildReport(snapshot) })
+      postMessage({
+        kind: 'failed',
+        error: noObjectsError(name, problems, snapshot.built),
+        report: buildReport(snapshot),
+      })
       return
     }
     if (assumeComplete && problems.count > 0) {
@@ -56,6 +63,7 @@ export async function serveSnapshot(
       log: text => postMessage({ kind: 'log', text }),
     })
     await server.listen(socketPath)
+    if (snapshot.built) servePositions(snapshot.built)
     postMessage({
       kind: 'read',
       fileCount,
@@ -64,6 +72,7 @@ export async function serveSnapshot(
       includedKinds: [...includedKinds],
       latestTimestamp,
       partialLists: { ...(!assumeComplete && snapshot.selections), ...snapshot.failedLists },
+      coverage: snapshot.built?.coverage,
       hasDataLoss: problems.hasDataLoss,
       report: buildReport(snapshot),
     })
@@ -74,7 +83,19 @@ export async function serveSnapshot(
   }
 }
 
-function noObjectsError(name: string, problems: Problems): AppErrorBody {
+function servePositions({ locate }: BuiltFolders): void {
+  parentPort?.on('message', (request: SnapshotWorkerRequest) => {
+    if (request.kind === 'locate') request.replyPort.postMessage(request.objects.map(locate))
+  })
+}
+
+function noObjectsError(name: string, problems: Problems, built: BuiltFolders | undefined): AppErrorBody {
+  if (built !== undefined)
+    return {
+      kind: 'badConfig',
+      message: `No objects could be built from ${name}.`,
+      causes: formatFirstProblems({ items: [...problems.items, ...built.summary.gaps] }),
+    }
   const reason =
     problems.count === 0
       ? 'The files contain no Kubernetes objects. Open the output of `kubectl get -o yaml`, a must-gather, or manifests.'
@@ -95,13 +116,14 @@ function incompleteError(name: string, problems: Problems): AppErrorBody {
   }
 }
 
-function formatFirstProblems({ items }: Problems): readonly string[] {
+function formatFirstProblems({ items }: Pick<Problems, 'items'>): readonly string[] {
   return items
     .slice(0, 3)
     .map(({ file, line, message }) => `${file}${line === undefined ? '' : `:${line}`}: ${message}`)
 }
 
 function toErrorBody(error: unknown, name: string): AppErrorBody | null {
+  if (isAppError(error)) return error.body
   if (error instanceof LimitExceededError)
     return { kind: 'badConfig', message: `Cannot open ${name}. ${error.message}` }
   if (!(error instanceof SnapshotTooLargeError)) return null

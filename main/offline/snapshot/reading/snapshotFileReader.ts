@@ -59,6 +59,8 @@ interface InputFile {
   readonly size?: number
 }
 
+/** Documentation often quotes manifests. */
+const documentationPattern = /\.(?:mdx?|markdown|rst|adoc)$/i
 const peekBytes = 4096
 const chunkBytes = 1024 * 1024
 
@@ -178,7 +180,9 @@ export class SnapshotFileReader {
     const { encoding, bomLength } = detectEncoding(head)
     const category = classifyFile(name)
     const shouldRead =
-      isExplicit || category === 'objects' || (!isBinary(head, encoding) && looksLikeObjects(head))
+      isExplicit ||
+      category === 'objects' ||
+      (!documentationPattern.test(name) && !isBinary(head, encoding) && looksLikeObjects(head))
     const compression = detectUnsupportedCompression(head)
     if (head.length === 0 || !shouldRead || compression !== '' || isBinary(head, encoding)) {
       await bytes.return(undefined)
