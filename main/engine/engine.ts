@@ -313,7 +313,12 @@ function createWriteServices(
       ...operationHandlers,
       ...createRolloutHandlers(deps, writes),
       ...explorerHandlers,
-      ...createCompareHandlers({ ...deps, writes, onInternalError: createErrorLogger(log, 'compare') }),
+      ...createCompareHandlers({
+        ...deps,
+        writes,
+        defaultNamespaceOf: context => getDefaultNamespace(kubeconfig, context),
+        onInternalError: createErrorLogger(log, 'compare'),
+      }),
     },
   }
 }

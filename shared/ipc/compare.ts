@@ -45,7 +45,7 @@ export interface DriftRow {
   readonly kind: string
   readonly ref: ObjectRef | null
   readonly title: string
-  /** `refused`: the API server rejected the manifest. `unread`: its file was skipped. See `message`. */
+  /** `refused`: the API server rejected the manifest. `unread`: it was not read or built. See `message`. */
   readonly state: 'same' | 'different' | 'missing' | 'refused' | 'unread'
   readonly changes: number
   readonly fields: readonly string[]
@@ -82,6 +82,9 @@ export const compare = {
   /** Uses server-side dry runs to report what applying a file or folder would change. */
   'compare.drift': stateStream<DriftReport>()(
     z.strictObject({
+      /** One of the clusters that a repository describes. */
+      cluster: z.string().max(4096).optional(),
+
       context: contextId,
       path: z.string().min(1).max(4096),
       /** The default for namespaced objects that specify none. */

@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
-import { markEncrypted, sopsMarker } from '#main/offline/repository/index.ts'
+import { needsDecryption, sopsMarker } from '#main/offline/repository/index.ts'
 import { at, fieldsOf, isSet, type KubeObject, listAt, textAt, toManifestRef } from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
 import { listObjects } from '../ci/positions.ts'
@@ -17,7 +17,7 @@ export function assertNotEncrypted(files: readonly ManifestFile[]): void {
   for (const input of listObjects(
     files.filter(({ text, kustomization }) => kustomization !== undefined || text.includes(sopsMarker)),
   ))
-    if (markEncrypted({ object: input.object as KubeObject, locate: () => undefined }).unknown !== undefined)
+    if (needsDecryption(input.object as KubeObject))
       throw inputError(input, 'The object is encrypted with SOPS. Decrypt it, and pipe the result into -f -.')
 }
 

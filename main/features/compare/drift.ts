@@ -1,8 +1,11 @@
 import { randomUUID } from 'node:crypto'
+import { realpath } from 'node:fs/promises'
 import { basename, join, relative } from 'node:path'
 import type { FilesPlan } from '#main/features/writes/text/filePlan.ts'
-import { readManifests } from '#main/features/writes/text/folders.ts'
+import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
 import type { Writes } from '#main/features/writes/types.ts'
+import { buildManifests } from '#main/offline/snapshot/building/buildManifests.ts'
+import type { BuiltManifests } from '#main/offline/snapshot/workerProtocol.ts'
 import {
   compareObjects,
   getIgnoreOptions,
@@ -11,6 +14,7 @@ import {
   listChanges,
 } from '#shared/diff/index.ts'
 import type { DriftReport, DriftRow, HandlersOf, PlanStep } from '#shared/ipc/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { ComparisonRun } from './run.ts'
 
@@ -20,6 +24,9 @@ export interface DriftDependencies {
   readonly writes: Pick<Writes, 'planFiles'>
   /** Used to expand `~`. */
   readonly home: string
+  /** Has the PATH in which kustomize and helm are found. */
+  readonly env: Readonly<Record<string, string | undefined>>
+  readonly defaultNamespaceOf: (context: ContextId) => string
 }
 
 const maxFields = 20
@@ -38,20 +45,37 @@ export class DriftRun extends ComparisonRun<DriftReport> {
   }
 
   protected async run(): Promise<void> {
-    const { path, context, namespace } = this.#request
+    const { path, context, namespace, cluster } = this.#request
     const { signal } = this
     const root = expandHome(path, this.#deps.home)
-    const files = await readManifests([root], { signal })
+    const { env, defaultNamespaceOf } = this.#deps
+    const built = await buildManifests(
+      root,
+      { env, cluster, namespace: namespace || defaultNamespaceOf(context) || undefined },
+      signal,
+    )
+    const base = built === null ? root : await realpath(root)
+    const toRelative = <T extends { readonly file: string }>(item: T): T => ({
+      ...item,
+      file: relative(base, item.file) || basename(base),
+    })
+    const files: readonly ManifestFile[] =
+      built?.manifests.map(({ text, position }) => ({
+        file: position.file,
+        text,
+        locate: () => toRelative(position),
+      })) ?? (await readManifests([root], { signal }))
+    const notChecked = built?.notChecked.map(item => ({ ...item, position: toRelative(item.position) })) ?? []
     this.publish({ phase: 'comparing', fileCount: files.length })
     // Force conflicts, because field ownership is irrelevant to whether a value differs.
     const method = { type: 'apply', manager: 'gatehouse', force: true } as const
     const plan = await this.#deps.writes.planFiles(
-      files.map(manifest => ({ ...manifest, file: relative(root, manifest.file) || basename(root) })),
+      files.map(toRelative),
       { context, namespace, method, fieldValidation: 'Warn' },
       signal,
     )
     this.#steps = plan.steps
-    this.publish({ phase: 'done', ...this.#buildRows(plan) })
+    this.publish({ phase: 'done', ...this.#buildRows(plan, notChecked) })
   }
 
   ignoreOptionsFor({ ref }: Pick<DriftRow, 'ref'>): IgnoreOptions {
@@ -63,7 +87,10 @@ export class DriftRun extends ComparisonRun<DriftReport> {
     return { live: step?.live ?? null, result: step?.result ?? null }
   }
 
-  #buildRows({ steps, errors }: FilesPlan): Pick<DriftReport, 'rows' | 'counts'> {
+  #buildRows(
+    { steps, errors }: FilesPlan,
+    notChecked: BuiltManifests['notChecked'],
+  ): Pick<DriftReport, 'rows' | 'counts'> {
     const rows = [
       ...steps.map(step => {
         const { kind, ref, objectName, file, line, column } = step
@@ -75,6 +102,15 @@ export class DriftRun extends ComparisonRun<DriftReport> {
         ref: null,
         title: error.file,
         state: 'unread' as const, // The document could not be parsed.
+      })),
+      ...notChecked.map(({ object, reason, position }) => ({
+        ...position,
+        column: 1,
+        kind: object.kind,
+        ref: null,
+        title: object.name,
+        state: 'unread' as const,
+        message: reason,
       })),
     ].map((row, index): DriftRow => ({ index, changes: 0, fields: [], message: '', ...row }))
     const counts = { ...this.state.counts }

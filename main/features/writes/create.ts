@@ -17,6 +17,7 @@ import { planRetry } from './runs/retry.ts'
 import { RunRegistry } from './runs/runRegistry.ts'
 import { formatFilesTitle, joinFilesForEditing, planFiles } from './text/files.ts'
 import { type PlanServices, planManifest, planPatch } from './text/plan.ts'
+import { assertNoSourceFiles } from './text/sourceFiles.ts'
 import type { Writes, WritesDependencies } from './types.ts'
 import { ManifestWorker } from './work/manifestWorker.ts'
 
@@ -84,6 +85,7 @@ function createDraftHandlers({ deps, drafts, worker }: Services) {
     'writes.openDraft': (params, signal) => drafts.open(params, signal),
     'writes.openFiles': async ({ context, paths }, signal) => {
       const files = await deps.readManifests(paths, signal)
+      await assertNoSourceFiles(files, worker)
       const text = await joinFilesForEditing(files, worker)
       const [singleFile] = files.length === 1 ? files : []
       const source = singleFile?.encoding && {

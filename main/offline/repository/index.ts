@@ -8,7 +8,7 @@ export { keyOf, readManifestFile } from './objects.ts'
 export { formatOmission } from './omissions.ts'
 export type { RenderOptions } from './renderer.ts'
 export { Repository } from './repository.ts'
-export { markEncrypted, sopsMarker } from './sops.ts'
+export { markEncrypted, needsDecryption, sopsMarker } from './sops.ts'
 export type {
   ClusterAccess,
   Deployer,

@@ -16,9 +16,12 @@ const hasEncryptedFile = ({ kind, data }: KubeObject): boolean =>
   kind === 'Secret' &&
   Object.values(fieldsOf(data)).some(value => Buffer.from(String(value), 'base64').includes(sopsMarker))
 
+export const needsDecryption = (object: KubeObject): boolean =>
+  isEncrypted(object) || hasEncryptedFile(object)
+
 /** Removes the metadata of SOPS, and marks the encrypted values as unknown. */
 export function markEncrypted(built: BuiltObject): BuiltObject {
-  if (!isEncrypted(built.object) && !hasEncryptedFile(built.object)) return built
+  if (!needsDecryption(built.object)) return built
   const { sops: _sops, ...object } = built.object
   const { data, stringData, ...rest } = object
   const digest = digestOf(object, built.unknown)

@@ -10,7 +10,10 @@ const options = workerData as SnapshotWorkerData
 
 // Import lazily so that each worker loads only the code for its mode.
 if (options.mode === 'sample') await serveSample(options)
-else {
+else if (options.mode === 'manifests') {
+  const { renderManifests } = await import('./building/renderManifests.ts')
+  port.postMessage(await renderManifests(options))
+} else {
   const { serveSnapshot } = await import('./reading/index.ts')
   await serveSnapshot(options, postMessage)
 }

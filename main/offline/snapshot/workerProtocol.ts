@@ -3,11 +3,28 @@ import type { Coverage } from '#main/offline/repository/index.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PartialLists, SnapshotProblem, SnapshotRepository, SnapshotStatus } from '#shared/ipc/index.ts'
-import type { ResultObject } from '#shared/printing/results.ts'
-import type { BuildGuard } from './building/buildGuard.ts'
+import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
 
-/** The worker serves either the built-in sample cluster or a snapshot read from files. */
-export type SnapshotWorkerData = SampleWorkerOptions | SnapshotWorkerOptions
+/** The worker serves the sample cluster or a snapshot, or only builds a folder. */
+export type SnapshotWorkerData = SampleWorkerOptions | SnapshotWorkerOptions | ManifestsWorkerOptions
+
+export interface ManifestsWorkerOptions {
+  readonly mode: 'manifests'
+  readonly folder: string
+  readonly build: BuildOptions
+}
+
+/** The positions have absolute paths. */
+export interface BuiltManifests {
+  readonly manifests: readonly { readonly text: string; readonly position: FilePosition }[]
+  readonly notChecked: readonly {
+    readonly object: ResultObject
+    readonly reason: string
+    readonly position: FilePosition
+  }[]
+}
+
+export type ManifestsReply = { readonly built: BuiltManifests | null } | { readonly error: AppErrorBody }
 
 export interface SampleWorkerOptions {
   readonly mode: 'sample'
@@ -38,6 +55,9 @@ export interface RepositorySelection {
   readonly root?: string | undefined
   readonly checkedInput?: CheckedInput | undefined
 }
+
+/** Whether the worker builds. Shared between the threads, because a message could arrive too late. */
+export type BuildGuard = Int32Array<SharedArrayBuffer>
 
 export interface BuildOptions extends RepositorySelection {
   readonly namespace?: string | undefined

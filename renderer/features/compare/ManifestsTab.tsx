@@ -14,6 +14,7 @@ import { isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, usePathCompletions, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { DriftReport, DriftRow } from '#shared/ipc/index.ts'
+import { chooseClusterReason } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Compare.module.css'
@@ -59,7 +60,7 @@ export function ManifestsTab({ context, params, onChange }: CompareTabProps) {
       {params.path === '' ? (
         <EmptyState
           title="Select a file or folder"
-          detail="Gatehouse compares YAML and JSON manifests, including those in subfolders, with the cluster. It uses a server-side dry run and changes nothing."
+          detail="Gatehouse compares YAML and JSON manifests, including those in subfolders, with the cluster. It builds kustomizations and charts, uses a server-side dry run and changes nothing."
         />
       ) : (
         <DriftResult key={`${params.path} ${refreshCount}`} context={context} path={params.path} />
@@ -69,13 +70,27 @@ export function ManifestsTab({ context, params, onChange }: CompareTabProps) {
 }
 
 function DriftResult({ context, path }: { readonly context: ContextId; readonly path: string }) {
+  const [cluster, setCluster] = useState<string>()
   const { value, error } = useStream('compare.drift', {
+    ...(cluster !== undefined && { cluster }),
     context,
     path,
     namespace: '',
     rules: useIgnoreRules(),
   })
   const failure = error ?? value?.error
+  if (failure?.reason === chooseClusterReason)
+    return (
+      <EmptyState
+        title="Choose a cluster"
+        detail={failure.message}
+        actions={failure.causes?.map(name => (
+          <Button key={name} onPress={() => setCluster(name)}>
+            {name}
+          </Button>
+        ))}
+      />
+    )
   if (failure !== undefined)
     return <EmptyState tone="bad" title="Comparison failed" detail={failure.message} />
   if (value === null || value.phase !== 'done')
@@ -99,7 +114,7 @@ const stateLabels = {
   different: 'different',
   missing: 'not in cluster',
   refused: 'rejected',
-  unread: 'unreadable',
+  unread: 'not checked',
 } as const
 
 function DriftTable({ context, drift }: { readonly context: ContextId; readonly drift: DriftReport }) {
@@ -183,7 +198,7 @@ function ManifestDiff({ context, id, row }: ManifestDiffProps) {
     return (
       <EmptyState
         tone="bad"
-        title={row.state === 'unread' ? 'Could not read this file' : 'Dry run failed'}
+        title={row.state === 'unread' ? 'Not checked' : 'Dry run failed'}
         detail={`${row.file}, line ${row.line}, column ${row.column}: ${row.message}`}
       />
     )

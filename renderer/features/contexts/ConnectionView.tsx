@@ -4,6 +4,7 @@ import { useSnapshot, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionDegradation, SessionState } from '#shared/ipc/index.ts'
 import { type EntryBannerProps, KubeconfigChangeBanner } from './KubeconfigChangeBanner.tsx'
+import { RepositoryBanner } from './Repository.tsx'
 import { SnapshotBanner } from './SnapshotProblems.tsx'
 import { SnapshotView } from './SnapshotView.tsx'
 import { OpenContextDialog, useOpenContext } from './useOpenContext.tsx'
@@ -92,7 +93,12 @@ export function ConnectionBanner(props: EntryBannerProps) {
     <>
       <PhaseBanner {...props} />
       <KubeconfigChangeBanner {...props} />
-      {snapshot !== null && <SnapshotBanner snapshot={snapshot} />}
+      {snapshot !== null &&
+        (snapshot.repository ? (
+          <RepositoryBanner snapshot={snapshot} />
+        ) : (
+          <SnapshotBanner snapshot={snapshot} />
+        ))}
     </>
   )
 }

@@ -20,6 +20,7 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
 import { type ContextActionOptions, getContextActions, setAssumeComplete } from './contextActions.ts'
+import { AnotherClusterButton } from './Repository.tsx'
 import { getAuthLabel, getContextStatus } from './rows.ts'
 
 /** Shows a context's details and settings without connecting to it. */
@@ -113,6 +114,7 @@ function SnapshotDetails({ entry, isOpen }: { readonly entry: ContextEntry; read
       >
         Assume complete
       </Checkbox>
+      <AnotherClusterButton snapshot={snapshot} />
     </Section>
   )
 }

@@ -67,9 +67,9 @@ export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogP
       <div className="stack gap-3" onKeyDown={onKeyDown}>
         <p className="help-text">
           Open the output of <code>kubectl get -o yaml</code>, <code>-o json</code>, must-gather or{' '}
-          <code>cluster-info dump</code>. You can add files, folders, and tar.gz or zip archives. A snapshot
-          is read-only and stays on this computer. If you choose to apply the files, they open in the editor
-          first.
+          <code>cluster-info dump</code>, or a GitOps repository. You can add files, folders, and tar.gz or
+          zip archives. A snapshot is read-only and stays on this computer. If you choose to apply the files,
+          they open in the editor first.
         </p>
         {paths.length > 0 && (
           <ul className="column framed" aria-label="Paths to open">
@@ -124,8 +124,11 @@ function withPath(paths: readonly string[], input: string): readonly string[] {
  * Adds the paths as a snapshot context, navigates to it and starts loading.
  * @throws AppError if a path does not exist
  */
-export async function openSnapshot(paths: readonly string[]): Promise<void> {
-  const { context } = await engine.call('snapshots.add', { paths: [...paths] })
+export async function openSnapshot(paths: readonly string[], cluster?: string): Promise<void> {
+  const { context } = await engine.call('snapshots.add', {
+    paths: [...paths],
+    ...(cluster !== undefined && { cluster }),
+  })
   await waitForContext(context)
   navigate(urlFor.context(context))
   // The context's view shows loading progress and errors. Only report a failure to start.

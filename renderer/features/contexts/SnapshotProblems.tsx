@@ -37,13 +37,27 @@ export function SnapshotBanner({ snapshot }: { readonly snapshot: Snapshot }) {
 /** Opens the list of problems. Hidden if there are none. */
 export function SnapshotProblemsButton({ snapshot }: { readonly snapshot: Snapshot }) {
   const [isOpen, setIsOpen] = useState(false)
-  if (snapshot.problems.length === 0) return null
+  if (getDetails(snapshot).problemCount === 0 && !snapshot.repository?.assumptions.length) return null
   return (
     <>
       <Button onPress={() => setIsOpen(true)}>Show details</Button>
       {isOpen && <ProblemsDialog snapshot={snapshot} onClose={() => setIsOpen(false)} />}
     </>
   )
+}
+
+function getDetails({
+  problems,
+  problemCount,
+  notes = [],
+  repository,
+}: Snapshot): Required<Pick<Snapshot, 'problems' | 'problemCount' | 'notes'>> {
+  const { gaps = [], assumptions = [] } = repository ?? {}
+  return {
+    problems: [...problems, ...gaps],
+    problemCount: problemCount + gaps.length,
+    notes: [...assumptions.map(text => `Assumption: ${text}`), ...notes],
+  }
 }
 
 interface ProblemsDialogProps {
@@ -53,7 +67,7 @@ interface ProblemsDialogProps {
 
 function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
   const [filter, setFilter] = useState('')
-  const { problems, problemCount, notes = [] } = snapshot
+  const { problems, problemCount, notes } = getDetails(snapshot)
   const visible = filterProblems(problems, filter)
   const copy = () => {
     const lines = visible.map(problem => `${formatProblemLocation(problem)}\t${problem.message}`)
@@ -62,9 +76,11 @@ function ProblemsDialog({ snapshot, onClose }: ProblemsDialogProps) {
   return (
     <Dialog
       title={
-        hasOnlyDuplicates(snapshot)
-          ? `Duplicate objects in ${snapshot.name}`
-          : `Read errors in ${snapshot.name}`
+        snapshot.repository
+          ? `Not checked in ${snapshot.name}`
+          : hasOnlyDuplicates(snapshot)
+            ? `Duplicate objects in ${snapshot.name}`
+            : `Read errors in ${snapshot.name}`
       }
       isWide
       onClose={onClose}

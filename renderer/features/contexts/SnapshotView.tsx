@@ -1,8 +1,14 @@
 import { Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import type { ContextEntry, Snapshot, SnapshotStatus } from '#shared/ipc/index.ts'
+import {
+  type ContextEntry,
+  chooseClusterReason,
+  type Snapshot,
+  type SnapshotStatus,
+} from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { closeContext, removeSnapshot } from './contextActions.ts'
+import { ClusterChoice } from './Repository.tsx'
 import styles from './Snapshot.module.css'
 import { SnapshotProblemsButton } from './SnapshotProblems.tsx'
 import { formatFileSize } from './snapshotText.ts'
@@ -20,6 +26,8 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
     case 'loading':
       return <LoadingProgress entry={entry} status={status} />
     case 'failed':
+      if (status.error.reason === chooseClusterReason)
+        return <ClusterChoice snapshot={snapshot} error={status.error} />
       return (
         <EmptyState
           tone="bad"
@@ -71,7 +79,7 @@ interface LoadingProgressProps {
 }
 
 function LoadingProgress({ entry, status }: LoadingProgressProps) {
-  const { fileCount, objectCount, bytes, bytesTotal } = status
+  const { fileCount, objectCount, bytes, bytesTotal, builds } = status
   const size =
     bytesTotal === null ? formatFileSize(bytes) : `${formatFileSize(bytes)} of ${formatFileSize(bytesTotal)}`
   return (
@@ -85,7 +93,11 @@ function LoadingProgress({ entry, status }: LoadingProgressProps) {
             max={1}
             {...(bytesTotal === null || bytesTotal === 0 ? {} : { value: Math.min(1, bytes / bytesTotal) })}
           />
-          <span>{`${pluralize(fileCount, 'file')} · ${pluralize(objectCount, 'object')} · ${size}`}</span>
+          <span>
+            {builds
+              ? `Building kustomizations and charts${builds.total > 0 ? `: ${builds.done} of ${builds.total}` : '…'}`
+              : `${pluralize(fileCount, 'file')} · ${pluralize(objectCount, 'object')} · ${size}`}
+          </span>
         </div>
       }
       actions={<Button onPress={() => closeContext(entry.id)}>Cancel</Button>}

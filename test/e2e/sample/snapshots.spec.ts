@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { findTool } from '#test/support/tools.ts'
 import { openCaveats } from '../caveats.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { closeDialogs, runCommand } from '../navigation.ts'
@@ -193,4 +194,35 @@ test('opens the snapshot passed with --snapshot and marks the kinds that it does
   await expect(main).not.toContainText('does not exist')
   await expect(main).not.toContainText('acts on nothing')
   await expectAccessible(page)
+})
+
+test('opens two clusters of a repository', async ({ page, open }) => {
+  test.skip(!findTool('kustomize'), 'needs kustomize')
+  const folder = await mkdtemp(join(tmpdir(), 'snapshots-'))
+  const repository = join(folder, 'deploy')
+  for (const name of ['east', 'west']) {
+    const overlay = join(repository, 'overlays', name)
+    await mkdir(overlay, { recursive: true })
+    await writeFile(join(overlay, 'pod.yaml'), podYaml('web'))
+    await writeFile(
+      join(overlay, 'kustomization.yaml'),
+      `namePrefix: ${name}-\nresources: [pod.yaml, 'https://example.invalid/base']`,
+    )
+  }
+  await open({ kubeconfig: await writeKubeconfig(folder) })
+  await page.getByRole('button', { name: 'Open snapshot…' }).click()
+  await page.getByRole('dialog').getByRole('combobox').fill(repository)
+  await page.keyboard.press('Control+Enter')
+  await expect(page.getByRole('heading', { name: 'Choose a cluster' })).toBeVisible()
+  await expect(page.locator('body')).not.toContainText('--cluster')
+  await page.getByRole('button', { name: 'east', exact: true }).click()
+  await expect(page.getByText('1 object built, 1 not checked, 2 files skipped.')).toBeVisible()
+  await page.getByRole('button', { name: 'Open another cluster' }).click()
+  await page.getByRole('button', { name: 'west', exact: true }).click()
+  await page.getByRole('button', { name: 'Show details' }).click()
+  await expect(page.getByRole('dialog', { name: 'Not checked in west (deploy)' })).toContainText(
+    'downloads nothing',
+  )
+  await closeDialogs(page)
+  await expect(page.locator('[aria-label*="east (deploy)"]').first()).toBeVisible()
 })

@@ -2,10 +2,7 @@
 
 import { parentPort, type Worker } from 'node:worker_threads'
 import { appError } from '#shared/errors/index.ts'
-import type { SnapshotWorkerRequest } from '../workerProtocol.ts'
-
-/** Shared between the threads, because a message could arrive after a build has started. */
-export type BuildGuard = Int32Array<SharedArrayBuffer>
+import type { BuildGuard, SnapshotWorkerRequest } from '../workerProtocol.ts'
 
 const [idle, building, stopped] = [0, 1, 2]
 const stopTimeoutMs = 10_000
