@@ -47,6 +47,7 @@ import { createWrites } from '#main/features/writes/create.ts'
 import { createForecastPredictor } from '#main/features/writes/forecastPredictor.ts'
 import { createImpactHandlers } from '#main/features/writes/impact.ts'
 import type { Writes } from '#main/features/writes/types.ts'
+import { buildManifests } from '#main/offline/snapshot/building/buildManifests.ts'
 import { snapshotHandlers } from '#main/offline/snapshot/files/handlers.ts'
 import type { BundleContext } from '#main/platform/diagnostics/bundleContent.ts'
 import { settingsHandlers } from '#main/platform/settings/handlers.ts'
@@ -317,6 +318,8 @@ function createWriteServices(
         ...deps,
         writes,
         defaultNamespaceOf: context => getDefaultNamespace(kubeconfig, context),
+        buildManifests: (path, options, signal) =>
+          buildManifests(path, { ...options, env: deps.env }, signal),
         onInternalError: createErrorLogger(log, 'compare'),
       }),
     },

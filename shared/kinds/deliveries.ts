@@ -1,5 +1,6 @@
 /** Reads the objects that tell Flux and Argo CD what to deploy. */
 
+import type { KubeObject } from '#shared/kube/index.ts'
 import { at, type Fields, fieldsOf, isMapping, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
 
 export type DeliveryKind = 'Kustomization' | 'HelmRelease' | 'Application'
@@ -53,3 +54,14 @@ export function getAutomatedSync(application: unknown): Fields | null {
   const automated = at(application, 'spec', 'syncPolicy', 'automated')
   return isMapping(automated) && automated.enabled !== false ? fieldsOf(automated) : null
 }
+
+/** Kinds whose controllers deploy objects that Gatehouse does not derive. */
+const generatorKinds = [
+  'argoproj.io/ApplicationSet',
+  'fluxcd.controlplane.io/ResourceSet',
+  'helm.cattle.io/HelmChart',
+]
+
+export const deploysObjects = (object: KubeObject): boolean =>
+  deliveryKindOf(object) !== null ||
+  generatorKinds.includes(`${object.apiVersion.split('/')[0]}/${object.kind}`)

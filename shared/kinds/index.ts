@@ -10,6 +10,7 @@ export {
   type DeliveryKind,
   deliveryGroups,
   deliveryKindOf,
+  deploysObjects,
   type FluxReference,
   getArgoSources,
   getAutomatedSync,

@@ -63,3 +63,13 @@ export function summarize(report: CheckReport): CheckReport {
   if (report.skipped.length > 0) parts.push('Some checks skipped')
   return { ...report, results, summary: parts.join(' · ') }
 }
+
+/** The objects of a folder, and the parts that could not be built. The positions have absolute paths. */
+export interface BuiltManifests {
+  readonly manifests: readonly { readonly text: string; readonly position: FilePosition }[]
+  readonly notChecked: readonly {
+    readonly object: ResultObject
+    readonly reason: string
+    readonly position: FilePosition
+  }[]
+}

@@ -2,14 +2,15 @@
 
 import { existsSync, statSync } from 'node:fs'
 import { join, relative, resolve, sep } from 'node:path'
+import type { Engine } from '#main/engine/engine.ts'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
 import { isAppError } from '#shared/errors/index.ts'
+import type { ContextEntry } from '#shared/ipc/index.ts'
 import { parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
 import { findPathRange, locateServerField } from '#shared/manifest/pathRange.ts'
 import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
 import type { InputObject } from '../input.ts'
-import type { OpenedSource } from '../session.ts'
 
 export type Locate = (object: ResultObject) => FilePosition | undefined
 
@@ -81,7 +82,7 @@ export function indexObjects(inputs: readonly InputObject[]): Locate {
  * so `create` then runs twice: first to learn which positions it needs.
  */
 export async function withSnapshotPositions<T>(
-  { engine, entry }: OpenedSource,
+  { engine, entry }: { readonly engine: Engine; readonly entry: ContextEntry },
   paths: readonly string[],
   create: (locate: Locate) => T,
 ): Promise<T> {

@@ -4,7 +4,6 @@ import { statSync } from 'node:fs'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import {
   BuildTools,
-  deploysObjects,
   getApplyMode,
   markEncrypted,
   type RenderedObject,
@@ -12,12 +11,13 @@ import {
   type RenderOptions,
   Repository,
   readManifestFile,
-  sopsMarker,
 } from '#main/offline/repository/index.ts'
 import type { RepositorySelection } from '#main/offline/snapshot/workerProtocol.ts'
+import { sopsMarker } from '#main/platform/secrets/index.ts'
 import { once } from '#shared/async/index.ts'
 import { toYamlSafeJson } from '#shared/diff/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
+import { deploysObjects } from '#shared/kinds/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { listObjects, locateInput } from '../ci/positions.ts'
 import { UsageError } from '../exit.ts'

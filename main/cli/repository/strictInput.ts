@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
-import { needsDecryption, sopsMarker } from '#main/offline/repository/index.ts'
+import { needsDecryption, sopsMarker } from '#main/platform/secrets/index.ts'
 import { at, fieldsOf, isSet, type KubeObject, listAt, textAt, toManifestRef } from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
 import { listObjects } from '../ci/positions.ts'

@@ -4,8 +4,6 @@ import { basename, join, relative } from 'node:path'
 import type { FilesPlan } from '#main/features/writes/text/filePlan.ts'
 import { type ManifestFile, readManifests } from '#main/features/writes/text/folders.ts'
 import type { Writes } from '#main/features/writes/types.ts'
-import { buildManifests } from '#main/offline/snapshot/building/buildManifests.ts'
-import type { BuiltManifests } from '#main/offline/snapshot/workerProtocol.ts'
 import {
   compareObjects,
   getIgnoreOptions,
@@ -16,6 +14,7 @@ import {
 import type { DriftReport, DriftRow, HandlersOf, PlanStep } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { formatPath, type KubeObject } from '#shared/kube/index.ts'
+import type { BuiltManifests } from '#shared/printing/results.ts'
 import { ComparisonRun } from './run.ts'
 
 type DriftRequest = Parameters<HandlersOf<'compare'>['compare.drift']>[0]
@@ -24,8 +23,12 @@ export interface DriftDependencies {
   readonly writes: Pick<Writes, 'planFiles'>
   /** Used to expand `~`. */
   readonly home: string
-  /** Has the PATH in which kustomize and helm are found. */
-  readonly env: Readonly<Record<string, string | undefined>>
+  /** Returns null for plain manifests. */
+  readonly buildManifests: (
+    path: string,
+    options: Readonly<Record<'cluster' | 'namespace', string | undefined>>,
+    signal: AbortSignal,
+  ) => Promise<BuiltManifests | null>
   readonly defaultNamespaceOf: (context: ContextId) => string
 }
 
@@ -48,10 +51,10 @@ export class DriftRun extends ComparisonRun<DriftReport> {
     const { path, context, namespace, cluster } = this.#request
     const { signal } = this
     const root = expandHome(path, this.#deps.home)
-    const { env, defaultNamespaceOf } = this.#deps
+    const { buildManifests, defaultNamespaceOf } = this.#deps
     const built = await buildManifests(
       root,
-      { env, cluster, namespace: namespace || defaultNamespaceOf(context) || undefined },
+      { cluster, namespace: namespace || defaultNamespaceOf(context) || undefined },
       signal,
     )
     const base = built === null ? root : await realpath(root)

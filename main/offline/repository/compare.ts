@@ -2,6 +2,7 @@
 
 import {
   deliveryKindOf,
+  deploysObjects,
   type FluxReference,
   getArgoSources,
   getFluxDependencies,
@@ -9,7 +10,7 @@ import {
 } from '#shared/kinds/index.ts'
 import { isEqual, isSet, toManifestRef } from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
-import { deploysObjects, listDataReferences } from './delivery.ts'
+import { listDataReferences } from './delivery.ts'
 import { deletesObjects, getApplyMode, isKept } from './lifecycle.ts'
 import { keyOf } from './objects.ts'
 import type { Deployer, Omission, RenderedObject, Rendering } from './types.ts'

@@ -21,17 +21,6 @@ export interface DeliveryContext {
   readData(reference: FluxReference): Promise<BuiltObject | 'absent' | 'unknown'>
 }
 
-/** Kinds whose controllers deploy objects that the reader does not derive. */
-const generatorKinds = [
-  'argoproj.io/ApplicationSet',
-  'fluxcd.controlplane.io/ResourceSet',
-  'helm.cattle.io/HelmChart',
-]
-
-export const deploysObjects = (object: KubeObject): boolean =>
-  deliveryKindOf(object) !== null ||
-  generatorKinds.includes(`${object.apiVersion.split('/')[0]}/${object.kind}`)
-
 /** The paths that a delivery reads in its sources. */
 export function listDeliveryPaths(object: KubeObject): readonly string[] {
   switch (deliveryKindOf(object)) {

@@ -1,6 +1,7 @@
 /** Renders a Flux Kustomization. Source: kustomize-controller 1.9, and fluxcd/pkg/kustomize. */
 
 import { posix } from 'node:path'
+import { isEncrypted } from '#main/platform/secrets/index.ts'
 import { getFluxSource } from '#shared/kinds/index.ts'
 import {
   at,
@@ -19,7 +20,6 @@ import { buildKustomization, mergeImages } from './kustomize.ts'
 import { findKustomization } from './kustomizeFiles.ts'
 import { digestOf, parseOutput, readSettings, toBuiltObject } from './objects.ts'
 import { BuildError } from './omissions.ts'
-import { isEncrypted } from './sops.ts'
 import { substitute } from './substitute.ts'
 import type { BuiltObject } from './types.ts'
 

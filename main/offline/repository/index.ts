@@ -2,13 +2,13 @@
 export { BuildTools } from './buildTools.ts'
 export { type ChangedObject, compareRenderings, type RenderingChanges } from './compare.ts'
 export { type Coverage, fromOmission, isBuildError, type NotChecked } from './coverage.ts'
-export { deploysObjects } from './delivery.ts'
 export { getApplyMode } from './lifecycle.ts'
+export { repositoryLimits } from './limits.ts'
 export { keyOf, readManifestFile } from './objects.ts'
 export { formatOmission } from './omissions.ts'
 export type { RenderOptions } from './renderer.ts'
 export { Repository } from './repository.ts'
-export { markEncrypted, needsDecryption, sopsMarker } from './sops.ts'
+export { markEncrypted } from './sops.ts'
 export type {
   ClusterAccess,
   Deployer,

@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os'
 import { getOrCreate, mapConcurrent } from '#shared/async/index.ts'
-import { deliveryKindOf, type FluxReference, getFluxSource } from '#shared/kinds/index.ts'
+import { deliveryKindOf, deploysObjects, type FluxReference, getFluxSource } from '#shared/kinds/index.ts'
 import { type KubeObject, textAt, toManifestRef } from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
 import { renderApplication } from './argoApplication.ts'
@@ -11,7 +11,6 @@ import type { BuildTools } from './buildTools.ts'
 import {
   createDeployer,
   type DeliveryContext,
-  deploysObjects,
   getDefaultNamespace,
   listDataReferences,
   listDeliveryPaths,

@@ -1,14 +1,14 @@
 /** Finds the folders from which a repository is deployed, without building anything. */
 
 import { posix } from 'node:path'
-import { deliveryKindOf } from '#shared/kinds/index.ts'
+import { sopsMarker } from '#main/platform/secrets/index.ts'
+import { deliveryKindOf, deploysObjects } from '#shared/kinds/index.ts'
 import { textAt } from '#shared/kube/index.ts'
-import { deploysObjects, listDeliveryPaths } from './delivery.ts'
+import { listDeliveryPaths } from './delivery.ts'
 import { isInFolder, joinPath, leavesTree, listParents, textOf, walk } from './fileTree.ts'
 import { kustomizationNames, listReferences } from './kustomizeFiles.ts'
 import { readFileObjects, readSettings } from './objects.ts'
 import { BuildError } from './omissions.ts'
-import { sopsMarker } from './sops.ts'
 import { type Checkout, findSourcePath } from './sources.ts'
 import type { BuiltObject } from './types.ts'
 

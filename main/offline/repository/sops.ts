@@ -1,23 +1,10 @@
-import { fieldsOf, isMapping, type KubeObject, mapValues } from '#shared/kube/index.ts'
+import { needsDecryption, sopsMarker } from '#main/platform/secrets/index.ts'
+import { fieldsOf, mapValues } from '#shared/kube/index.ts'
 import { digestOf } from './objects.ts'
 import type { BuiltObject } from './types.ts'
 
-export const sopsMarker = 'ENC[AES256_GCM,'
-
 /** Valid for every type of Secret, including those that must hold JSON. */
 const placeholder = '{}'
-
-/** A SopsSecret is stored encrypted, and decrypted by its operator. */
-export const isEncrypted = ({ kind, sops }: KubeObject): boolean =>
-  kind !== 'SopsSecret' && isMapping(sops) && 'mac' in sops
-
-/** A generator puts a whole encrypted file into one value. */
-const hasEncryptedFile = ({ kind, data }: KubeObject): boolean =>
-  kind === 'Secret' &&
-  Object.values(fieldsOf(data)).some(value => Buffer.from(String(value), 'base64').includes(sopsMarker))
-
-export const needsDecryption = (object: KubeObject): boolean =>
-  isEncrypted(object) || hasEncryptedFile(object)
 
 /** Removes the metadata of SOPS, and marks the encrypted values as unknown. */
 export function markEncrypted(built: BuiltObject): BuiltObject {

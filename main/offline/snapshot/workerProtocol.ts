@@ -3,7 +3,7 @@ import type { Coverage } from '#main/offline/repository/index.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PartialLists, SnapshotProblem, SnapshotRepository, SnapshotStatus } from '#shared/ipc/index.ts'
-import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
+import type { BuiltManifests, ResultObject } from '#shared/printing/results.ts'
 
 /** The worker serves the sample cluster or a snapshot, or only builds a folder. */
 export type SnapshotWorkerData = SampleWorkerOptions | SnapshotWorkerOptions | ManifestsWorkerOptions
@@ -12,16 +12,6 @@ export interface ManifestsWorkerOptions {
   readonly mode: 'manifests'
   readonly folder: string
   readonly build: BuildOptions
-}
-
-/** The positions have absolute paths. */
-export interface BuiltManifests {
-  readonly manifests: readonly { readonly text: string; readonly position: FilePosition }[]
-  readonly notChecked: readonly {
-    readonly object: ResultObject
-    readonly reason: string
-    readonly position: FilePosition
-  }[]
 }
 
 export type ManifestsReply = { readonly built: BuiltManifests | null } | { readonly error: AppErrorBody }

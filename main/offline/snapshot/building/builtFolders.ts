@@ -37,11 +37,13 @@ export interface BuiltFolders {
 
 const maxListedGaps = 1000
 /** Formats that only snapshots have. An archive in `charts` is the dependency of a chart. */
-const dumpFilePattern = /(?<![\\/]charts)[\\/][^\\/]+\.(?:jsonl|ndjson|t?gz|tar|zip)$/i
+const snapshotFilePattern = /(?<![\\/]charts)[\\/][^\\/]+\.(?:jsonl|ndjson|t?gz|tar|zip)$/i
 
 function toProblem({ object, reason, position }: NotChecked): SnapshotProblem {
   const message = object.apiVersion === '' ? reason : `${formatResultObject(object)}: ${reason}`
-  return position ? { file: position.file, line: position.line, message } : { file: object.name, message }
+  return position
+    ? { file: resolve(position.file), line: position.line, message }
+    : { file: object.name, message }
 }
 
 export function addRenderings(
@@ -117,7 +119,7 @@ export function addRenderings(
           },
     failedLists,
     covers: path =>
-      (folders.some(folder => isWithin(path, folder)) && !dumpFilePattern.test(path)) ||
+      (folders.some(folder => isWithin(path, folder)) && !snapshotFilePattern.test(path)) ||
       usedFiles.has(realpathSync.native(path)),
     locate: ({ apiVersion, kind, namespace, name, field }) =>
       locators.get(keyOf({ apiVersion, kind, metadata: { namespace, name } }))?.(field),

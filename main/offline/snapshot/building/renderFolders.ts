@@ -4,7 +4,6 @@ import { existsSync, realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
 import {
   BuildTools,
-  deploysObjects,
   getApplyMode,
   type RenderedObject,
   type Rendering,
@@ -12,6 +11,7 @@ import {
 } from '#main/offline/repository/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
+import { deploysObjects } from '#shared/kinds/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { BuildOptions, CheckedInput } from '../workerProtocol.ts'
 import { createBuildGuard, runGuarded } from './buildGuard.ts'

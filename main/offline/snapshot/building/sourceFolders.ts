@@ -1,7 +1,6 @@
 /** Tells repositories from cluster dumps without reading a file a second time. */
 
 import { join, sep } from 'node:path'
-import { repositoryLimits } from '#main/offline/repository/limits.ts'
 import type { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 import { classifyFile } from '../reading/classifyFile.ts'
@@ -19,12 +18,14 @@ export const listBuildFiles = (files: readonly DiskFile[]): readonly string[] =>
   files.filter(({ path }) => buildFilePattern.test(path)).map(({ path }) => path)
 
 /** The folders that contain one of the source files, other than bundles and those too large to be repositories. */
-export function findSourceFolders(
+export async function findSourceFolders(
   paths: readonly string[],
   sourceFiles: readonly string[],
   files: readonly DiskFile[],
   kinds: BuiltInKinds,
-): readonly string[] {
+): Promise<readonly string[]> {
+  if (sourceFiles.length === 0) return []
+  const { repositoryLimits } = await import('#main/offline/repository/index.ts')
   return paths.filter(folder => {
     const prefix = join(folder, sep)
     const isOwn = (path: string): boolean =>

@@ -1,7 +1,6 @@
-import { deploysObjects } from '#main/offline/repository/delivery.ts'
 import type { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import { getOrCreate } from '#shared/async/index.ts'
-import { findKindCaseError } from '#shared/kinds/index.ts'
+import { deploysObjects, findKindCaseError } from '#shared/kinds/index.ts'
 import {
   type Fields,
   fieldsOf,
@@ -14,11 +13,11 @@ import {
   stringOf,
 } from '#shared/kube/index.ts'
 import { fillEmptyLabels } from '#shared/manifest/emptyLabels.ts'
+import { isKustomizationFile, isKustomizeConfig } from '#shared/manifest/kustomization.ts'
 import { listItems } from '#shared/manifest/lists.ts'
 import { notAnObjectMessage } from '#shared/manifest/parse.ts'
 import { Bundles } from './bundles.ts'
 import { withInferredType } from './inferType.ts'
-import { isKustomizationFile, isKustomizeConfig } from './kustomization.ts'
 import type { LayoutFile } from './layouts.ts'
 import { normalizeObject } from './normalizeObject.ts'
 import type { PathHint } from './pathHint.ts'

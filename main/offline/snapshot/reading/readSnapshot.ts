@@ -55,14 +55,14 @@ export async function readSnapshot(
     folders.length === 0 ? [] : (await import('../building/renderFolders.ts')).openFolders(folders, build)
   const files = await listFiles(paths, problems, limits)
   const listingProblems = [...problems.items]
-  let opened = await open(findSourceFolders(paths, listBuildFiles(files), files, kinds))
+  let opened = await open(await findSourceFolders(paths, listBuildFiles(files), files, kinds))
   const named = opened.flatMap(({ folders }) => folders)
   const plainFiles =
     named.length === 0 ? files : files.filter(({ path }) => !named.some(folder => isWithin(path, folder)))
   const plain = createReading(options, problems, kinds)
   await plain.read(plainFiles)
   // A folder with deliveries and no kustomization is recognized only by its objects.
-  const found = findSourceFolders(paths, [...plain.collector.sourceFiles], files, kinds).filter(
+  const found = (await findSourceFolders(paths, [...plain.collector.sourceFiles], files, kinds)).filter(
     folder => !isMostlyExported(folder, plain.collector),
   )
   if (found.length > 0) opened = await open([...named, ...found])

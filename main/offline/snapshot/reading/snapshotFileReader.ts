@@ -1,5 +1,6 @@
 import { createReadStream } from 'node:fs'
 import { decodeText } from '#shared/manifest/encoding.ts'
+import { isKustomizationFile } from '#shared/manifest/kustomization.ts'
 import {
   type ArchiveEntry,
   DecompressionLimiter,
@@ -19,7 +20,6 @@ import {
 } from './classifyFile.ts'
 import { DocumentReader, type DocumentReaderOptions } from './documentReader.ts'
 import { type DiskFile, LimitExceededError } from './files.ts'
-import { isKustomizationFile } from './kustomization.ts'
 import type { LayoutFile } from './layouts.ts'
 import type { Limits } from './limits.ts'
 import type { LogFiles } from './logFiles.ts'
