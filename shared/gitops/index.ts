@@ -10,4 +10,5 @@ export {
   type Manager,
   withoutCredentials,
 } from './manager.ts'
+export { findMarkers, getSyncOptions } from './markers.ts'
 export { isToolWrite, predictRevert, type Revert } from './predictRevert.ts'

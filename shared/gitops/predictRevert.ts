@@ -13,6 +13,7 @@ import {
 import { createOriginLookup, listChangedFields } from './fields.ts'
 import { createIgnoreLookup } from './ignoreRules.ts'
 import { isInInventory, isSuspended, type Manager } from './manager.ts'
+import { findMarkers, getSyncOptions } from './markers.ts'
 
 export interface ManagedChange {
   /** With its `managedFields`. */
@@ -125,9 +126,7 @@ function createFieldJudge(
     !isScale &&
     findMarkers(after, fluxApplyKey, 'merge').length === 0
   const syncOptions = listAt(manager.object, 'spec', 'syncPolicy', 'syncOptions')
-  const objectOptions = textAt(before, 'metadata', 'annotations', 'argocd.argoproj.io/sync-options').split(
-    /\s*,\s*/,
-  )
+  const objectOptions = getSyncOptions(before)
   const isReplaced =
     manager.kind === 'Application' && [...syncOptions, ...objectOptions].includes('Replace=true')
   return path => {
@@ -190,11 +189,4 @@ function isCreatedOnce(object: KubeObject, { kind }: Manager): boolean {
       path => !createOriginLookup(object, kind)(path).isEdited,
     )
   )
-}
-
-/** Flux accepts a label or an annotation, and ignores the case of its value. */
-function findMarkers(object: KubeObject, key: string, value: string): readonly FieldPath[] {
-  return ['labels', 'annotations']
-    .map(field => ['metadata', field, key])
-    .filter(path => textAt(object, ...path).toLowerCase() === value)
 }

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import {
+  argoApplication,
   configMap,
   deployment,
   encryptedSecret,
@@ -74,8 +75,8 @@ describe.skipIf(lacksBuildTools)('plan --base without a cluster', () => {
     [
       'a moved object',
       { 'apps/settings.yaml': null, 'clusters/prod/settings.yaml': base['apps/settings.yaml'] ?? null },
-      0,
-      /1 change, nothing breaks/,
+      3,
+      /settings may be deleted and recreated/,
     ],
     [
       'a violation',
@@ -163,11 +164,120 @@ describe.skipIf(lacksBuildTools)('plan --base without a cluster', () => {
     expect(result.code, result.output).toBe(code)
   })
 
+  const invalid = { 'apps/web.yaml': deployment({ name: 'Not valid' }) }
+  const set = {
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'ApplicationSet',
+    metadata: { name: 'all' },
+    spec: { generators: [{ git: { directories: [{ path: 'app*' }] } }] },
+  }
+  const chart = {
+    'chart/Chart.yaml': { apiVersion: 'v2', name: 'a', version: '1.0.0' },
+    'chart/templates/a.yaml': configMap('a'),
+  }
+  const sources = [{ chart: 'a', helm: { valueFiles: ['$git/apps/values.yaml'] } }, { ref: 'git' }]
+  const flux = (spec = {}) => ({ 'clusters/a/apps.yaml': fluxKustomization('apps', spec) })
+  it.each<[string, RepositoryFiles, RepositoryFiles, number, string]>([
+    [
+      'a removal under an ApplicationSet',
+      { 'set.yaml': set },
+      { 'apps/web.yaml': null },
+      3,
+      'not checked: set.yaml',
+    ],
+    [
+      'a change elsewhere than an ApplicationSet',
+      { 'set.yaml': set },
+      { 'other/a.yaml': configMap('a') },
+      0,
+      'Unchanged',
+    ],
+    [
+      'a folder beside an environment',
+      { 'argo/prod/a.yaml': argoApplication('a', { path: 'x' }), 'x/a.yaml': configMap('a') },
+      invalid,
+      1,
+      'Rejected',
+    ],
+    [
+      'a manifest beside a values file',
+      { 'apps/a.yaml': argoApplication('a', {}, { sources }), 'apps/values.yaml': { a: 1 } },
+      invalid,
+      1,
+      'Rejected',
+    ],
+    [
+      'values that nothing applies',
+      chart,
+      { 'chart/values-prod.yaml': { a: 1 } },
+      3,
+      'values-prod.yaml:1: The file changed',
+    ],
+    [
+      'a file that no kustomization lists',
+      { 'apps/kustomization.yaml': { resources: ['web.yaml'] } },
+      { 'apps/a.yaml': configMap('a') },
+      3,
+      'The file changed',
+    ],
+    [
+      'an overlay that another extends',
+      {
+        'prod/kustomization.yaml': { resources: ['../apps/web.yaml'] },
+        'dev/kustomization.yaml': { resources: ['../prod'] },
+      },
+      invalid,
+      1,
+      '[prod]',
+    ],
+    [
+      'a removed delivery whose parent is unknown',
+      { ...flux(), 'clusters/a/b.yaml': fluxKustomization('b'), 'b/a.yaml': configMap('a') },
+      { 'clusters/a/apps.yaml': null },
+      3,
+      'The removal of',
+    ],
+    ['an unknown ServiceAccount', flux(), flux({ serviceAccountName: 'typo' }), 3, 'needs ServiceAccount'],
+    [
+      'a variable that nothing replaces',
+      flux(),
+      { 'apps/web.yaml': deployment({ image: `web:\${TAG}` }) },
+      3,
+      'has a variable',
+    ],
+    [
+      'a change beside a remote base',
+      { 'apps/kustomization.yaml': { resources: ['web.yaml', 'https://example.invalid/a.yaml'] } },
+      { 'apps/web.yaml': deployment({ image: 'web:2' }) },
+      0,
+      'Unchanged',
+    ],
+    [
+      'a forced change of a selector',
+      flux({ force: true }),
+      { 'apps/web.yaml': { ...deployment({}, 'www'), metadata: { name: 'web', namespace: 'shop' } } },
+      3,
+      'recreated',
+    ],
+    [
+      'a huge error of a chart',
+      chart,
+      { 'chart/templates/a.yaml': '{{ fail (repeat 400000 "a") }}' },
+      1,
+      'helm failed',
+    ],
+  ])('checks %s', async (_, layout, change, code, text) => {
+    const files = { 'apps/web.yaml': deployment(), ...layout }
+    const result = await plan(write({ ...files, ...change }), write(files), '--all-clusters')
+    expect(result.output).toContain(text)
+    expect(result.code, result.output).toBe(code)
+  })
+
   it('deletes nothing that is not pruned', async () => {
     const kept = { ...base, 'clusters/prod/apps.yaml': apps({ prune: false }) }
     expect(await plan(write({ ...kept, 'apps/settings.yaml': null }), write(kept))).toMatchObject({
       code: 0,
-      output: expect.stringContaining('stays in the cluster'),
+      output: expect.stringContaining('no known delivery prunes it'),
     })
   })
 

@@ -59,6 +59,16 @@ export function planAgainstBase(basePath: string, options: BaseOptions): Promise
     const bases = await withBuildProgress(onProgress => base.renderAll({ ...renderOptions, onProgress }))
     if ([...heads, ...bases].every(({ objects, omissions }) => objects.length + omissions.length === 0))
       throw new UsageError(`${noObjectsMessage}${options.recursive ? '' : ' To read subfolders, add -R.'}`)
+    const renderings = [...heads, ...bases]
+    // A changed file may belong to a cluster that was not chosen.
+    if (!allClusters && head.findUnreadChanges(base, renderings).length > 0)
+      for (const checkout of [head, base])
+        renderings.push(
+          ...(await withBuildProgress(onProgress =>
+            checkout.renderAll({ tools: renderOptions.tools, namespace, onProgress }),
+          )),
+        )
+    const unreadFiles = head.findUnreadChanges(base, renderings)
     const pairs = heads.map(after => ({ after, before: findBase(after, bases) }))
     const removed = allClusters ? bases.filter(item => !pairs.some(({ before }) => before === item)) : []
     const outputs: PlanOutput[] = []
@@ -66,7 +76,7 @@ export function planAgainstBase(basePath: string, options: BaseOptions): Promise
       ...pairs,
       ...removed.map(item => ({ before: item, after: describeRemoved(item) })),
     ]) {
-      const commit = { before, after, changes: compareRenderings(before, after), access }
+      const commit = { before, after, changes: compareRenderings(before, after), access, unreadFiles }
       const forecast = async (
         target: OpenedSource,
         assumed: readonly KubeObject[] = [],
@@ -108,6 +118,6 @@ function describeRemoved({ cluster, deployers: [deployer] }: Rendering): Renderi
   const omissions =
     deployer === undefined
       ? []
-      : [{ code: 'unsupported' as const, deployer, message, position: undefined, digest: '' }]
+      : [{ code: 'unknownEffect' as const, deployer, message, position: undefined, digest: '' }]
   return { ...nothingRendered, cluster, omissions }
 }

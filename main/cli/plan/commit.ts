@@ -5,6 +5,7 @@ import { getMergeSchema } from '#main/features/writes/work/jobs.ts'
 import {
   type ChangedObject,
   getApplyMode,
+  labelOf,
   type RenderedObject,
   type Rendering,
   type RenderingChanges,
@@ -31,6 +32,8 @@ export interface Commit {
   readonly before: Rendering
   readonly after: Rendering
   readonly changes: RenderingChanges
+  /** Changed files that no cluster's build reads. */
+  readonly unreadFiles: readonly string[]
   /** Undefined without a cluster or snapshot. */
   readonly access: SourceAccess | undefined
 }
@@ -55,6 +58,11 @@ export async function forecastCommit(
     notChecked: [
       ...omissions.filter(({ code }) => code !== 'buildFailed'),
       ...references.notChecked,
+      ...commit.unreadFiles
+        .filter(
+          file => !omissions.some(({ code, position }) => code === 'buildFailed' && position?.file === file),
+        )
+        .map(describeUnreadFile),
       ...(access === undefined ? findUnknownNamespaces(commit) : []),
       ...changes.existingOmissions
         .map(fromOmission)
@@ -79,7 +87,7 @@ export async function forecastCommit(
   const failures = omissions.flatMap(({ code, object, reason, position }) =>
     code === 'buildFailed' ? { object, message: reason, position } : [],
   )
-  const assumedLabels = new Set(assumed.map(object => formatResultObject(toManifestRef(object))))
+  const assumedLabels = new Set(assumed.map(object => labelOf({ object })))
   const referenceLabels = new Set(changes.missingReferences.map(({ to }) => formatResultObject(to)))
   const { certain = [], uncertain = [] } = Object.groupBy(result.impact.breaks, ({ responsibleObject }) => {
     const label = formatResultObject(responsibleObject)
@@ -142,33 +150,35 @@ async function checkReferences(
   { changes, access }: Commit,
 ): Promise<{ readonly rejections: readonly Rejection[]; readonly notChecked: readonly NotChecked[] }> {
   const toLabels = (items: readonly RenderedObject[]): ReadonlySet<string> =>
-    new Set(items.map(({ object }) => formatResultObject(toManifestRef(object))))
+    new Set(items.map(({ object }) => labelOf({ object })))
   const deleted = toLabels(changes.deleted)
   const isOffline = source.entry.origin === 'snapshot'
   const rejections: Rejection[] = []
   const notChecked: NotChecked[] = []
-  for (const { from, field, to } of changes.missingReferences) {
+  for (const { from, field, to, isUsedByBase } of changes.missingReferences) {
     const label = formatResultObject(to)
     const found = deleted.has(label) ? 'absent' : ((await access?.get(to)) ?? 'unknown')
-    if (typeof found !== 'string') continue
+    if (typeof found !== 'string' || (found === 'unknown' && isUsedByBase)) continue
     const object = toManifestRef(from.object)
     const position = from.locate(field)
-    // Secrets are often created outside Git, and a build that failed may be what defines the object.
+    // These kinds are often created outside Git, and a build that failed may be what defines the object.
     const mayExist =
-      !isOffline || to.kind === 'Secret' || changes.omissions.some(({ code }) => code === 'buildFailed')
+      !isOffline ||
+      ['Secret', 'ServiceAccount'].includes(to.kind) ||
+      changes.omissions.some(({ code }) => code === 'buildFailed')
     if (found === 'unknown' && mayExist)
       notChecked.push({
         code: 'unknownValue',
         object,
         position,
-        reason: `It needs ${label}, which the repository does not define.`,
+        reason: `The ${object.kind} needs ${label}, which the repository does not define.`,
       })
     else
       rejections.push({
         object,
         field,
         position,
-        message: `It needs ${label}, which ${deleted.has(label) ? 'this change deletes' : 'does not exist'}.`,
+        message: `The ${object.kind} needs ${label}, which ${deleted.has(label) ? 'this change deletes' : 'does not exist'}.`,
       })
   }
   return { rejections, notChecked }
@@ -188,31 +198,44 @@ function findUnknownNamespaces({ before, after, changes }: Commit): readonly Not
       code: 'unknownValue',
       object: toManifestRef(object),
       position: locate('metadata.namespace'),
-      reason: `It needs Namespace ${name}, which the repository does not define.`,
+      reason: `The ${object.kind} needs Namespace ${name}, which the repository does not define.`,
     }))
 }
 
+function describeUnreadFile(file: string): NotChecked {
+  return {
+    code: 'unknownEffect',
+    object: { apiVersion: '', kind: 'File', namespace: '', name: file },
+    position: { file, line: 1 },
+    reason: 'The file changed, but no kustomization or delivery that Gatehouse could follow reads it.',
+  }
+}
+
 function listRemarks({ changed, deleted, orphaned }: RenderingChanges): readonly Remark[] {
-  const toRemark = ({ object }: Pick<RenderedObject, 'object'>, code: string, text: string): Remark => ({
+  const toRemark = (object: KubeObject, code: string, reason: string): Remark => ({
     object: toManifestRef(object),
     code,
-    reason: `${formatResultObject(toManifestRef(object))} ${text}.`,
+    reason,
   })
   const deliveries = new Map([...deleted, ...changed].map(({ deployer }) => [deployer.id, deployer.delivery]))
   return [
     ...deleted.map(item =>
-      toRemark(item, 'pruned', `will be deleted by ${item.deployer.delivery ? item.deployer.id : 'Helm'}`),
+      toRemark(
+        item.object,
+        'pruned',
+        `${labelOf(item)} will be deleted by ${item.deployer.delivery ? item.deployer.id : 'Helm'}.`,
+      ),
     ),
     ...orphaned.map(item =>
       toRemark(
-        item,
+        item.object,
         'orphaned',
-        'is removed from the repository, but stays in the cluster, because nothing is known to prune it',
+        `${labelOf(item)} is removed from the repository, but no known delivery prunes it. To forecast its deletion, add --delete.`,
       ),
     ),
-    ...[...deliveries.values()].flatMap(object =>
+    ...[...deliveries].flatMap(([id, object]) =>
       object !== null && at(object, 'spec', 'suspend') === true
-        ? toRemark({ object }, 'suspended', 'is suspended, so its changes take effect when it is resumed')
+        ? toRemark(object, 'suspended', `${id} is suspended, so its changes take effect when it is resumed.`)
         : [],
     ),
   ]

@@ -3,11 +3,12 @@
 import { findResourceForObject } from '#main/features/admission/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { RejectedStep } from '#main/features/writes/types.ts'
+import { isForced, labelOf } from '#main/offline/repository/index.ts'
 import { mapConcurrent, once } from '#shared/async/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { Impact, Operation, Plan } from '#shared/ipc/index.ts'
 import { type KubeObject, type ObjectRef, type ResourceInfo, toRef } from '#shared/kube/index.ts'
-import type { FilePosition, ResultObject } from '#shared/printing/results.ts'
+import { type FilePosition, formatResultObject, type ResultObject } from '#shared/printing/results.ts'
 import { indexObjects, type Locate } from '../ci/positions.ts'
 import { UsageError } from '../exit.ts'
 import { forecastTimeoutMs, isSettled, readImpact } from '../impact.ts'
@@ -101,6 +102,10 @@ export async function forecastChanges(
       .failures.some(({ groupVersion }) => groupVersion === rejection.object.apiVersion)
     if (rejection.reason === 'KindNotServed' && (planning.isPartial || isUndiscovered))
       incomplete.push(rejection.message)
+    else if (isRecreated(rejection, changes))
+      incomplete.push(
+        `${formatResultObject(rejection.object)} will be deleted and recreated to change an immutable field. The effects were not checked.`,
+      )
     else rejections.push(rejection)
   }
   const impact = await readImpact(source, plan, forecastTimeoutMs)
@@ -118,6 +123,17 @@ export async function forecastChanges(
     rejections,
     incomplete: [...new Set([...incomplete, ...impact.gaps])],
   }
+}
+
+function isRecreated({ object: rejected, message }: RejectedStep, changes: InputChanges | null): boolean {
+  if (!changes?.input.coverage.isRendered || !/immutable/.test(message)) return false
+  return changes.input.getObjects().some(input => {
+    const object = input.object as KubeObject
+    return (
+      isForced(object, input.deployer?.delivery ?? null) &&
+      labelOf({ object }) === formatResultObject(rejected)
+    )
+  })
 }
 
 /** Deletions come first, so that an object that is deleted and applied is recreated. */

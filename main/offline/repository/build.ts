@@ -13,6 +13,10 @@ export class Build {
   readonly assumptions: string[] = []
   /** The build may use files that the reader cannot identify. */
   hasUnknownFiles = false
+  /** The build may use the files whose paths start with one of these. */
+  pathPrefixes: readonly string[] = []
+  /** The files whose objects were all built, and that cannot affect what was left out. */
+  readonly independentFiles = new Set<SourceFile>()
   /** An error ended the build, as opposed to leaving out one entry. */
   isStopped = false
 

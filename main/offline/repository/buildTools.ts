@@ -21,6 +21,9 @@ export interface BuildToolsOptions {
   readonly signal?: AbortSignal
 }
 
+/** A chart decides what helm prints, and some patterns below take quadratic time. */
+const maxErrorLength = 5000
+
 type Tool = 'kustomize' | 'kubectl' | 'helm'
 
 /** The subfolder that holds the copy. The tools run in its parent, where no version manager finds settings. */
@@ -133,6 +136,7 @@ function missingToolError(tool: Tool): BuildError {
 /** Without the temporary folder, and without quoted content if the build has a Secret. */
 function formatToolError(stderr: string, files: BuildFiles): string {
   const message = stderr
+    .slice(0, maxErrorLength)
     .replace(/^(?:# Warning|Use --debug).*$/gm, '')
     .replace(/[^\s'"]*gatehouse-build-\w+[\\/]repository[\\/]?/g, '')
     .replace(/^\s*error: /i, '')

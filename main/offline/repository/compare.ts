@@ -1,28 +1,15 @@
 /** What a commit changes in one cluster. */
 
-import {
-  deliveryKindOf,
-  deploysObjects,
-  type FluxReference,
-  getArgoSources,
-  getFluxDependencies,
-  getFluxSource,
-} from '#shared/kinds/index.ts'
-import { isEqual, isSet, toManifestRef } from '#shared/kube/index.ts'
-import { formatResultObject } from '#shared/printing/results.ts'
-import { listDataReferences } from './delivery.ts'
+import { formatNameList } from '#shared/admission/model/format.ts'
+import { deploysObjects, getArgoSources, getFluxSource } from '#shared/kinds/index.ts'
+import { isEqual } from '#shared/kube/index.ts'
 import { deletesObjects, getApplyMode, isKept } from './lifecycle.ts'
 import { keyOf } from './objects.ts'
+import { findNewMissingReferences, labelOf, type MissingReference } from './references.ts'
 import type { Deployer, Omission, RenderedObject, Rendering } from './types.ts'
 
 export interface ChangedObject extends RenderedObject {
   readonly base: RenderedObject | undefined
-}
-
-export interface MissingReference {
-  readonly from: RenderedObject
-  readonly field: string
-  readonly to: FluxReference
 }
 
 export interface RenderingChanges {
@@ -51,12 +38,13 @@ export function compareRenderings(base: Rendering, head: Rendering): RenderingCh
     .filter(
       item =>
         getApplyMode(item) !== 'never' &&
-        (!isEqual(item.object, item.base?.object) || item.unknown?.digest !== item.base?.unknown?.digest),
+        (!isEqual(item.object, item.base?.object) ||
+          (item.deployer.delivery !== null && item.deployer.id !== item.base?.deployer.id) ||
+          item.unknown?.digest !== item.base?.unknown?.digest),
     )
   const omissions = compareOmissions(base, head)
   const removals = new Removals(base, head, omissions.omissions)
   const removed = base.objects.filter(({ object, isImplicit }) => !isImplicit && !after.has(keyOf(object)))
-  const known = new Set(listMissingReferences(base).map(({ to }) => formatResultObject(to)))
   const remaining = new Set(head.omissions.map(omissionKey))
   // What was never rendered cannot be forecast when it is removed, either.
   const removedOmissions = base.omissions
@@ -66,24 +54,71 @@ export function compareRenderings(base: Rendering, head: Rendering): RenderingCh
         !remaining.has(omissionKey(item)),
     )
     .filter(({ deployer }) => ['prune', 'delete'].includes(removals.ofDeployer(deployer)))
-    .map(
-      (item): Omission => ({
-        ...item,
-        code: 'remote',
-        position: undefined,
-        message: 'The change may delete objects that it deployed, which Gatehouse could not render.',
-      }),
+    .map(({ deployer }) =>
+      createUnknown(
+        deployer,
+        'The change may delete objects of this delivery that Gatehouse could not render.',
+      ),
     )
   return {
     changed,
     unchangedCount: head.objects.length - changed.length,
     deleted: removed.filter(item => removals.ofObject(item) === 'deleted'),
     orphaned: removed.filter(item => removals.ofObject(item) === 'orphaned'),
-    omissions: [...omissions.omissions, ...removedOmissions],
+    omissions: [
+      ...omissions.omissions,
+      ...removedOmissions,
+      ...findRiskyMoves(changed, removals),
+      ...findUnknownPruning(base, removed, removals),
+    ],
     existingOmissions: omissions.existingOmissions,
-    missingReferences: listMissingReferences(head).filter(({ to }) => !known.has(formatResultObject(to))),
+    missingReferences: findNewMissingReferences(base, head),
   }
 }
+
+/** The old Kustomization or release deletes an object unless the new one happens to take it over first. */
+function findRiskyMoves(changed: readonly ChangedObject[], removals: Removals): readonly Omission[] {
+  const moved = changed.flatMap(({ base, deployer }) =>
+    base?.deployer.delivery && base.deployer.id !== deployer.id && removals.ofObject(base) === 'deleted'
+      ? base
+      : [],
+  )
+  return [...Map.groupBy(moved, ({ deployer }) => deployer)].map(([deployer, objects]) =>
+    createUnknown(
+      deployer,
+      `${formatNameList(objects.map(labelOf), 3)} may be deleted and recreated while moving to another delivery. Turn off pruning in an earlier commit.`,
+    ),
+  )
+}
+
+/** A folder with deliveries is usually deployed by one that was created outside the repository. */
+function findUnknownPruning(
+  base: Rendering,
+  removed: readonly RenderedObject[],
+  removals: Removals,
+): readonly Omission[] {
+  const parents = new Set(base.deployers.map(({ parentId }) => parentId))
+  const orphaned = removed.filter(
+    item =>
+      item.deployer.delivery === null &&
+      parents.has(item.deployer.id) &&
+      removals.ofObject(item) === 'orphaned',
+  )
+  return [...Map.groupBy(orphaned, ({ deployer }) => deployer)].map(([deployer, objects]) =>
+    createUnknown(
+      deployer,
+      `The removal of ${formatNameList(objects.map(labelOf), 3)} was not checked, because the delivery of this folder is not known.`,
+    ),
+  )
+}
+
+const createUnknown = (deployer: Deployer, message: string): Omission => ({
+  code: 'unknownEffect',
+  deployer,
+  message,
+  position: undefined,
+  digest: '',
+})
 
 const omissionKey = ({ deployer, message }: Omission): string => `${deployer.id}\0${message}`
 
@@ -127,9 +162,7 @@ class Removals {
 
   constructor(base: Rendering, head: Rendering, omissions: readonly Omission[]) {
     this.#baseDeliveries = new Map(
-      base.objects
-        .filter(({ object }) => deploysObjects(object))
-        .map(item => [formatResultObject(toManifestRef(item.object)), item]),
+      base.objects.filter(({ object }) => deploysObjects(object)).map(item => [labelOf(item), item]),
     )
     this.#headDeployers = new Map(head.deployers.map(deployer => [deployer.id, deployer]))
     const rendered = new Set(
@@ -164,34 +197,4 @@ class Removals {
     if (outcome === 'unknown') return outcome
     return outcome === 'deleted' && deletesObjects(delivery) ? 'delete' : 'keep'
   }
-}
-
-function listMissingReferences({ objects }: Rendering): readonly MissingReference[] {
-  const defined = new Set(objects.map(({ object }) => formatResultObject(toManifestRef(object))))
-  return objects
-    .filter(({ object }) => deliveryKindOf(object) !== null)
-    .flatMap(from => {
-      const source = getFluxSource(from.object)
-      const sourceField =
-        ['sourceRef', 'chartRef'].find(field => isSet(from.object, 'spec', field)) ?? 'chart.spec.sourceRef'
-      const dataField =
-        from.object.kind === 'HelmRelease' ? 'spec.valuesFrom' : 'spec.postBuild.substituteFrom'
-      return [
-        // Controllers create artifacts, and `flux bootstrap` creates flux-system.
-        ...(source === null ||
-        source.kind === 'ExternalArtifact' ||
-        (source.name === 'flux-system' && source.namespace === source.name)
-          ? []
-          : [{ from, field: `spec.${sourceField}.name`, to: source }]),
-        ...getFluxDependencies(from.object).map((to, index) => ({
-          from,
-          field: `spec.dependsOn[${index}].name`,
-          to,
-        })),
-        ...listDataReferences(from.object).flatMap((to, index) =>
-          to.isOptional ? [] : { from, field: `${dataField}[${index}].name`, to },
-        ),
-      ]
-    })
-    .filter(({ to }) => !defined.has(formatResultObject(to)) && !formatResultObject(to).includes('${'))
 }

@@ -5,8 +5,17 @@ import {
   getArgoSources,
   getAutomatedSync,
   getFluxSource,
+  isRemoteDelivery,
 } from '#shared/kinds/index.ts'
-import { at, type KubeObject, listAt, stringMapAt, textAt, toManifestRef } from '#shared/kube/index.ts'
+import {
+  at,
+  fieldsOf,
+  type KubeObject,
+  listAt,
+  stringMapAt,
+  textAt,
+  toManifestRef,
+} from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
 import type { Build } from './build.ts'
 import type { KnownObjects, Sources } from './sources.ts'
@@ -64,14 +73,12 @@ export function createDeployer(delivery: KubeObject, parent: Deployer | null): D
     textAt(spec, 'kubeConfig', 'configMapRef', 'name') ||
     textAt(spec, 'destination', 'name') ||
     withoutCredentials(textAt(spec, 'destination', 'server'))
-  const isLocal =
-    /^(?:|in-cluster|https:\/\/kubernetes\.default\.svc(?:\.cluster\.local)?(?::443)?\/?)$/.test(target)
   return {
     id,
     delivery,
     parentId: parent?.id ?? null,
     entry: parent?.entry ?? '.',
-    destination: isLocal ? (parent?.destination ?? '') : target,
+    destination: (isRemoteDelivery(delivery) && target) || (parent?.destination ?? ''),
     prunes:
       kind === 'HelmRelease' || at(spec, 'prune') === true || getAutomatedSync(delivery)?.prune === true,
   }
@@ -107,4 +114,17 @@ export function getCreatedNamespace(delivery: KubeObject): KubeObject | null {
   if (!isCreated || name === '') return null
   const labels = stringMapAt(spec, 'syncPolicy', 'managedNamespaceMetadata', 'labels')
   return { apiVersion: 'v1', kind: 'Namespace', metadata: { name, ...(labels && { labels }) } }
+}
+
+/** The fixed beginnings of the paths in a generator, such as `apps/` for `apps/*` or `apps/{{name}}`. */
+export function listPathPrefixes(value: unknown, isPath = false): readonly string[] {
+  if (Array.isArray(value)) return value.flatMap(item => listPathPrefixes(item, isPath))
+  if (typeof value !== 'string')
+    return Object.entries(fieldsOf(value)).flatMap(([key, item]) =>
+      listPathPrefixes(item, key === 'path' || key === 'valueFiles'),
+    )
+  // A template that starts with a parameter gets its paths from the generators.
+  return isPath && !value.startsWith('{{')
+    ? [value.replace(/^(?:\$\w+|\.)(?:\/|$)/, '').replace(/[*?[{<].*/s, '')]
+    : []
 }

@@ -25,6 +25,8 @@ export interface ChartRequest {
 
 type ChartFiles = Map<string, SourceFile | string>
 
+export const isValuesFile = (path: string): boolean => path.includes('values') && /\.ya?ml$/.test(path)
+
 export const isChart = (tree: FileTree, folder: string): boolean =>
   tree.find(joinPath(folder, 'Chart.yaml')) !== null
 
@@ -61,12 +63,17 @@ export async function renderChart(build: Build, request: ChartRequest): Promise<
       request.releaseName ?? textAt(chart, 'name').toLowerCase(),
       `./${copyFolder}/chart`,
     ])
+    let path = ''
     return splitDocuments(output).flatMap(yaml => {
-      const template = files.get(`chart/${/^# Source: [^/]+\/(.+)$/m.exec(yaml)?.[1]}`)
+      // Only the first document of a file in `crds` names its source.
+      path = /^# Source: [^/]+(\/.+)$/m.exec(yaml)?.[1] ?? path
+      const template = files.get(`chart${path}`)
       const file = typeof template === 'object' ? template.displayPath : position.file
-      return parseOutput(yaml).map(object =>
-        toBuiltObject(object, () => ({ file, line: 1, isIndirect: true })),
-      )
+      const isChartCrd = path.includes('/crds/') && !path.includes('/templates/')
+      return parseOutput(yaml).map(object => ({
+        ...toBuiltObject(object, () => ({ file, line: 1, isIndirect: true })),
+        isChartCrd,
+      }))
     })
   } catch (error) {
     throw error instanceof BuildError
@@ -95,6 +102,9 @@ function collectChart(
     const copy = joinPath(target, posix.relative(`/${folder}`, `/${path}`))
     const entry = tree.find(path)
     if (entry?.type === 'folder') collectChart(build, tree, [entry.path, ...chain], copy, files)
+    // Other values files take effect only if a delivery names them.
+    else if (isValuesFile(copy) && !/^chart(?:\/charts\/[^/]+)*\/(?:values\.yaml$|templates\/)/.test(copy))
+      files.set(copy, tree.read(path))
     else files.set(copy, build.read(tree, path))
   }
   const [chart = {}, requirements] = ['Chart.yaml', 'requirements.yaml'].map(name => {

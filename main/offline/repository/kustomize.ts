@@ -43,6 +43,8 @@ export async function buildKustomization(
       position,
     )
   })
+  if (collected.isPartial && !build.files.values().some(({ bytes }) => bytes.includes('replacements')))
+    for (const file of collected.resources) build.independentFiles.add(file)
   const origins = {
     files: build.files,
     resources: collected.resources,

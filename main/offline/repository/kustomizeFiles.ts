@@ -223,6 +223,12 @@ export class KustomizeFiles {
   }
 
   #addDataFiles(layer: Layer, settings: unknown): void {
+    // A literal that is listed under `files` by mistake must not be quoted.
+    for (const entry of itemsOf(settings, 'secretgenerator').flatMap(listDataFiles))
+      this.#at(layer, entry, () => {
+        if (this.#tree.find(resolveLocal(layer, entry)) === null)
+          throw new BuildError('buildFailed', 'A file of secretGenerator does not exist.')
+      })
     for (const entry of listDataFiles(settings)) this.#at(layer, entry, () => this.#addFile(layer, entry))
   }
 

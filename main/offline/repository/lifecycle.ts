@@ -1,5 +1,6 @@
 /** When a deployer writes and deletes an object. */
 
+import { findMarkers, getSyncOptions } from '#shared/gitops/index.ts'
 import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import type { RenderedObject } from './types.ts'
 
@@ -8,16 +9,11 @@ export type ApplyMode = 'always' | 'ifAbsent' | 'never' | 'recreate'
 
 type Deployed = Pick<RenderedObject, 'object' | 'deployer' | 'isImplicit'>
 
-function getFluxOption({ metadata }: KubeObject, name: string): string {
-  const key = `kustomize.toolkit.fluxcd.io/${name}`
-  return (textAt(metadata, 'annotations', key) || textAt(metadata, 'labels', key)).toLowerCase()
-}
+const hasFluxOption = (object: KubeObject, name: string, value: string): boolean =>
+  findMarkers(object, `kustomize.toolkit.fluxcd.io/${name}`, value).length > 0
 
 const annotationOf = (object: KubeObject, key: string): string =>
   textAt(object, 'metadata', 'annotations', key)
-
-const hasSyncOption = (object: KubeObject, option: string): boolean =>
-  annotationOf(object, 'argocd.argoproj.io/sync-options').split(/ *, */).includes(option)
 
 const getHook = (object: KubeObject): string =>
   annotationOf(object, 'argocd.argoproj.io/hook') || annotationOf(object, 'helm.sh/hook')
@@ -27,26 +23,33 @@ export function getApplyMode({ object, deployer: { delivery }, isImplicit }: Dep
   const runsOnce = object.kind === 'Job' || object.kind === 'Pod'
   if (delivery?.kind !== 'Kustomization') {
     if (getHook(object) === 'Skip') return 'never'
-    return runsOnce && (getHook(object) !== '' || hasSyncOption(object, 'Force=true')) ? 'recreate' : 'always'
+    return runsOnce && (getHook(object) !== '' || isForced(object, delivery)) ? 'recreate' : 'always'
   }
-  if (getFluxOption(object, 'reconcile') === 'disabled' || getFluxOption(object, 'ssa') === 'ignore')
-    return 'never'
-  if (getFluxOption(object, 'ssa') === 'ifnotpresent') return 'ifAbsent'
-  return runsOnce && (at(delivery, 'spec', 'force') === true || getFluxOption(object, 'force') === 'enabled')
-    ? 'recreate'
-    : 'always'
+  if (hasFluxOption(object, 'reconcile', 'disabled') || hasFluxOption(object, 'ssa', 'ignore')) return 'never'
+  if (hasFluxOption(object, 'ssa', 'ifnotpresent')) return 'ifAbsent'
+  return runsOnce && isForced(object, delivery) ? 'recreate' : 'always'
+}
+
+/** Whether the deployer deletes and recreates the object to change an immutable field. */
+export function isForced(object: KubeObject, delivery: KubeObject | null): boolean {
+  if (delivery?.kind === 'Application') return getSyncOptions(object).includes('Force=true')
+  return (
+    delivery?.kind === 'Kustomization' &&
+    (at(delivery, 'spec', 'force') === true || hasFluxOption(object, 'force', 'enabled'))
+  )
 }
 
 /** Whether the object itself is exempt from pruning, or from the deletion of its delivery. */
-export function isKept(item: Deployed, event: 'prune' | 'delete'): boolean {
+export function isKept(item: RenderedObject, event: 'prune' | 'delete'): boolean {
   const { object, deployer, isImplicit } = item
   if (isImplicit || getApplyMode(item) === 'never') return true
-  if (deployer.delivery?.kind === 'Kustomization') return getFluxOption(object, 'prune') === 'disabled'
+  if (deployer.delivery?.kind === 'Kustomization') return hasFluxOption(object, 'prune', 'disabled')
   const isKeptByHelm = annotationOf(object, 'helm.sh/resource-policy') === 'keep'
-  if (deployer.delivery?.kind !== 'Application') return isKeptByHelm || getHook(object) !== ''
+  if (deployer.delivery?.kind !== 'Application')
+    return isKeptByHelm || item.isChartCrd === true || getHook(object) !== ''
   return event === 'prune'
-    ? hasSyncOption(object, 'Prune=false')
-    : isKeptByHelm || hasSyncOption(object, 'Delete=false')
+    ? getSyncOptions(object).includes('Prune=false')
+    : isKeptByHelm || getSyncOptions(object).includes('Delete=false')
 }
 
 /** Whether deleting a delivery deletes its objects. */

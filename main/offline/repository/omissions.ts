@@ -18,3 +18,13 @@ export function formatOmission({ deployer, message, position }: Omission): strin
   const location = position === undefined ? '' : `${position.file}:${position.line}: `
   return `${location}${deployer.delivery === null && location !== '' ? '' : `${deployer.id}: `}${message}`
 }
+
+/** Returns the fallback for a file that cannot be read. Its build reports the error. */
+export function orElse<T>(fallback: T, read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof BuildError) return fallback
+    throw error
+  }
+}

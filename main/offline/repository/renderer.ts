@@ -2,8 +2,15 @@
 
 import { availableParallelism } from 'node:os'
 import { getOrCreate, mapConcurrent } from '#shared/async/index.ts'
-import { deliveryKindOf, deploysObjects, type FluxReference, getFluxSource } from '#shared/kinds/index.ts'
-import { type KubeObject, textAt, toManifestRef } from '#shared/kube/index.ts'
+import {
+  deliveryKindOf,
+  deploysObjects,
+  type FluxReference,
+  getArgoSources,
+  getFluxSource,
+  podSpecOf,
+} from '#shared/kinds/index.ts'
+import { type KubeObject, listAt, textAt, toManifestRef } from '#shared/kube/index.ts'
 import { formatResultObject } from '#shared/printing/results.ts'
 import { renderApplication } from './argoApplication.ts'
 import { Build } from './build.ts'
@@ -14,6 +21,7 @@ import {
   getDefaultNamespace,
   listDataReferences,
   listDeliveryPaths,
+  listPathPrefixes,
 } from './delivery.ts'
 import { isInFolder, textOf } from './fileTree.ts'
 import { renderKustomization } from './fluxKustomization.ts'
@@ -22,8 +30,8 @@ import { renderHelmRelease } from './helmRelease.ts'
 import { buildKustomization } from './kustomize.ts'
 import { checkLimit, repositoryLimits } from './limits.ts'
 import { Scopes } from './namespaces.ts'
-import { digestOf, readFileObjects } from './objects.ts'
-import { BuildError } from './omissions.ts'
+import { digestOf, readFileObjects, readManifestFile } from './objects.ts'
+import { BuildError, orElse } from './omissions.ts'
 import type { Entry } from './scan.ts'
 import { markEncrypted } from './sops.ts'
 import { type Checkout, findSourcePath, type KnownObjects, Sources, unsupported } from './sources.ts'
@@ -112,8 +120,26 @@ export class Renderer implements KnownObjects {
         this.results.delete(result)
   }
 
-  #isDelivered({ files }: Entry): boolean {
-    return files.some(path => this.deliveredFiles.has(path))
+  /** A values file that a delivery reads says nothing about the manifests beside it. */
+  #isDelivered({ type, files }: Entry): boolean {
+    return files.some(
+      path =>
+        this.deliveredFiles.has(path) &&
+        (type !== 'manifests' || readManifestFile(textOf(this.#checkout.tree.read(path))) !== null),
+    )
+  }
+
+  /** Whether the source of a delivery is this repository, as far as is known. */
+  readsCheckout(delivery: KubeObject): boolean {
+    const build = new Build(this.#options.tools)
+    const source = getFluxSource(delivery)
+    const opens =
+      source === null
+        ? getArgoSources(delivery).map(
+            item => () => this.#sources.openArgo(build, item, textAt(item, 'path')),
+          )
+        : listDeliveryPaths(delivery).map(path => () => this.#sources.openFlux(build, source, path))
+    return opens.some(open => orElse(null, open) !== null)
   }
 
   async #followDeliveries(): Promise<void> {
@@ -262,7 +288,13 @@ export class Renderer implements KnownObjects {
     const namespace = getDefaultNamespace(object) || (this.#options.namespace ?? 'default')
     const objects = await attempt(build, namespace, async () => {
       const kind = deliveryKindOf(object)
-      if (kind === null) throw unsupported(build, `Gatehouse does not evaluate the kind ${object.kind}`)
+      if (kind === null) {
+        build.pathPrefixes = listPathPrefixes(object.spec)
+        throw new BuildError(
+          'unsupported',
+          `The objects of this ${object.kind} were not checked, because Gatehouse does not evaluate that kind.`,
+        )
+      }
       const built = await renderers[kind](context, delivery).catch((error: unknown) => {
         const mayBeWrong =
           unknown !== undefined && error instanceof BuildError && error.code === 'buildFailed'
@@ -290,12 +322,9 @@ export class Renderer implements KnownObjects {
 
 /** The folders of the checkout that have the paths of a delivery, whatever its source is. */
 export function findDeliveryFolders(checkout: Checkout, delivery: KubeObject): readonly string[] {
-  try {
-    return listDeliveryPaths(delivery).flatMap(path => findSourcePath(checkout, path)?.path ?? [])
-  } catch (error) {
-    if (error instanceof BuildError) return [] // Its build reports the error.
-    throw error
-  }
+  return listDeliveryPaths(delivery).flatMap(
+    path => orElse(null, () => findSourcePath(checkout, path))?.path ?? [],
+  )
 }
 
 async function attempt(
@@ -305,7 +334,10 @@ async function attempt(
 ): Promise<readonly BuiltObject[]> {
   try {
     return (await render()).map(built =>
-      markEncrypted({ ...built, object: builtInScopes.withNamespace(built.object, namespace) }),
+      markEncrypted({
+        ...markPlaceholder(built),
+        object: builtInScopes.withNamespace(built.object, namespace),
+      }),
     )
   } catch (error) {
     if (!(error instanceof BuildError)) throw error
@@ -314,6 +346,23 @@ async function attempt(
     // The deliveries in a failed build are not followed.
     build.hasUnknownFiles ||= build.files.values().some(file => /fluxcd\.|argoproj\.io/.test(textOf(file)))
     return []
+  }
+}
+
+/** No valid image contains a variable, so either something else replaces it or the Pods cannot start. */
+function markPlaceholder(built: BuiltObject): BuiltObject {
+  const spec = podSpecOf(built.object)
+  const image = [...listAt(spec, 'containers'), ...listAt(spec, 'initContainers')]
+    .map(item => textAt(item, 'image'))
+    .find(item => item.includes('${'))
+  if (image === undefined || built.unknown !== undefined) return built
+  return {
+    ...built,
+    unknown: {
+      scope: 'object',
+      message: `The image ${image} has a variable that no known delivery replaces.`,
+      digest: '',
+    },
   }
 }
 

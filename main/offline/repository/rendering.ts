@@ -9,7 +9,7 @@ import { getCreatedNamespace } from './delivery.ts'
 import type { DiskTree } from './fileTree.ts'
 import { Scopes } from './namespaces.ts'
 import { digestOf, keyOf } from './objects.ts'
-import { BuildError } from './omissions.ts'
+import { BuildError, orElse } from './omissions.ts'
 import type { BuildResult } from './renderer.ts'
 import { hasManifestExtension, type Scan } from './scan.ts'
 import type { Omission, RenderedObject, Rendering, SkippedFile } from './types.ts'
@@ -26,22 +26,16 @@ const timingFields = [
 
 export function toRendering({ name, results }: ClusterBuilds, tree: DiskTree, scan: Scan): Rendering {
   const usedFiles = new Set(results.flatMap(({ build }) => [...build.files].map(({ path }) => path)))
-  const readOrNull = (path: string): ReturnType<DiskTree['read']> | null => {
-    try {
-      return tree.read(path)
-    } catch (error) {
-      if (error instanceof BuildError) return null
-      throw error
-    }
-  }
+  const readOrNull = (path: string): ReturnType<DiskTree['read']> | null =>
+    orElse(null, () => tree.read(path))
   const unused = scan.files.filter(path => !usedFiles.has(path))
-  const getUnusedDigest = once(() =>
+  const digestFiles = (paths: readonly string[]): string =>
     digestOf(
-      unused
+      paths
         .filter(path => /\.(?:ya?ml|json|env|properties|tpl|tgz|cue|\w+sonnet)$/i.test(path))
         .map(path => [path, readOrNull(path)?.digest]),
-    ),
-  )
+    )
+  const getUnusedDigest = once(() => digestFiles(unused))
   const cycles = findDependencyCycles(results)
   const omissions = results.flatMap((result): readonly Omission[] => {
     const { deployer, build, locate } = result
@@ -50,8 +44,18 @@ export function toRendering({ name, results }: ClusterBuilds, tree: DiskTree, sc
     const spec = Object.entries(fieldsOf(deployer.delivery?.spec)).filter(
       ([field]) => !timingFields.includes(field),
     )
-    const files = [...build.files].map(({ path, digest }) => [path, digest])
-    const digest = digestOf(spec, build.inputs, files, build.hasUnknownFiles && getUnusedDigest())
+    const files = [...build.files.difference(build.independentFiles)].map(({ path, digest }) => [
+      path,
+      digest,
+    ])
+    const generated = build.pathPrefixes.flatMap(prefix => scan.files.filter(path => path.startsWith(prefix)))
+    const digest = digestOf(
+      spec,
+      build.inputs,
+      files,
+      digestFiles(generated),
+      build.hasUnknownFiles && getUnusedDigest(),
+    )
     return errors.map(({ code, message, position }) => ({
       code,
       deployer,

@@ -4,14 +4,18 @@ import { AppError } from '#shared/errors/index.ts'
 import { chooseClusterReason } from '#shared/ipc/index.ts'
 import { deploysObjects } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
+import { BuildTools } from './buildTools.ts'
 import { findRoot, readGitIdentity } from './checkout.ts'
 import { type ClusterBuilds, splitClusters } from './clusters.ts'
 import { listDeliveryPaths } from './delivery.ts'
-import { DiskTree, isInFolder, joinPath, leavesTree, toTreePath } from './fileTree.ts'
-import { BuildError } from './omissions.ts'
+import { DiskTree, isInFolder, joinPath, leavesTree, textOf, toTreePath } from './fileTree.ts'
+import { isValuesFile } from './helm.ts'
+import { kustomizationNames } from './kustomizeFiles.ts'
+import { readManifestFile } from './objects.ts'
+import { BuildError, orElse } from './omissions.ts'
 import { findDeliveryFolders, Renderer, type RenderOptions } from './renderer.ts'
 import { toRendering } from './rendering.ts'
-import { type Scan, scanCheckout } from './scan.ts'
+import { hasManifestExtension, type Scan, scanCheckout } from './scan.ts'
 import type { Checkout } from './sources.ts'
 import type { ClusterAccess, Deployer, Rendering } from './types.ts'
 
@@ -90,13 +94,38 @@ export class Repository {
     return new Repository([target], { isRecursive: this.#isRecursive, root }, this.#checkout)
   }
 
-  /** The cluster's deliveries whose paths contain the selected folders. The path "." would match any repository. */
+  /** The cluster's deliveries whose paths contain the selected folders. */
   findDeliveries(access: ClusterAccess): readonly KubeObject[] {
-    const containsInput = (folder: string): boolean =>
-      this.#checkout.inputs.some(input => isInFolder(input, folder))
-    return this.#findOutsideDeliveries(access).filter(
-      object => !readsRoot(object) && findDeliveryFolders(this.#checkout, object).some(containsInput),
+    const { inputs, identity } = this.#checkout
+    const renderer = new Renderer(this.#checkout, { tools: new BuildTools(), access })
+    const containsInput = (folder: string): boolean => inputs.some(input => isInFolder(input, folder))
+    return (
+      this.#findOutsideDeliveries(access)
+        // Without a remote to compare, the path "." would match any repository.
+        .filter(object => !readsRoot(object) || identity.remotes.length > 0)
+        .filter(
+          object =>
+            findDeliveryFolders(this.#checkout, object).some(containsInput) && renderer.readsCheckout(object),
+        )
     )
+  }
+
+  /** The manifests and values files that differ from the base, but that none of the renderings has read. */
+  findUnreadChanges(base: Repository, renderings: readonly Rendering[]): readonly string[] {
+    const trees = [this.#checkout.tree, base.#checkout.tree]
+    const readFiles = new Set(renderings.flatMap(({ files = [] }) => files))
+    return [...new Set([...this.#scan.files, ...base.#scan.files])]
+      .filter(path => hasManifestExtension(path) && !posix.basename(path).startsWith('.'))
+      .filter(path => {
+        const [after, before] = trees.map(tree => orElse(null, () => tree.read(path)))
+        const file = after ?? before
+        if (!file || after?.digest === before?.digest || readFiles.has(file.displayPath)) return false
+        const parsed = readManifestFile(textOf(file))
+        return parsed === null
+          ? isValuesFile(path) || kustomizationNames.includes(posix.basename(path))
+          : !parsed.ok || parsed.objects.length > 0
+      })
+      .map(path => this.#checkout.tree.displayPath(path))
   }
 
   /** The real paths of the selected folders. */
@@ -188,16 +217,12 @@ export class Repository {
     await renderer.addDeliveries(outside)
     if (name === '' && outside.length > 0 && renderer.results.size === 0)
       return this.#buildWithoutDeliveries(options)
-    const deliveredCount = renderer.deliveredFiles.size
     const own = entries.filter(({ cluster }) => cluster === name || !needsRendering)
     await renderer.addEntries(own.filter(({ isTarget }) => !isTarget))
-    // A cluster's folder that has deliveries decides by itself which other folders the cluster receives.
-    if (name === '' || renderer.deliveredFiles.size === deliveredCount) {
-      const shared = name === '' ? [] : entries.filter(({ cluster, isTarget }) => cluster === '' && !isTarget)
-      await renderer.addEntries(shared)
-      // Deliveries that deploy each other leave no other place to start.
-      if (renderer.results.size === 0) await renderer.addEntries(own.slice(0, 1))
-    }
+    if (name !== '')
+      await renderer.addEntries(entries.filter(({ cluster, isTarget }) => cluster === '' && !isTarget))
+    // Deliveries that deploy each other leave no other place to start.
+    if (renderer.results.size === 0) await renderer.addEntries(own.slice(0, 1))
     return splitClusters({ name, results: [...renderer.results] })
   }
 

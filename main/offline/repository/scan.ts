@@ -8,7 +8,7 @@ import { listDeliveryPaths } from './delivery.ts'
 import { isInFolder, joinPath, leavesTree, listParents, textOf, walk } from './fileTree.ts'
 import { kustomizationNames, listReferences } from './kustomizeFiles.ts'
 import { readFileObjects, readSettings } from './objects.ts'
-import { BuildError } from './omissions.ts'
+import { orElse } from './omissions.ts'
 import { type Checkout, findSourcePath } from './sources.ts'
 import type { BuiltObject } from './types.ts'
 
@@ -38,16 +38,6 @@ export const hasManifestExtension = (path: string): boolean => /\.(?:ya?ml|json)
 const clusterParents = /^(?:clusters|overlays|envs|environments)$/
 const environmentNames = /^(?:dev|development|qa|uat|stage|staging|preprod|prod|production)(?:-.+)?$/
 const sharedNames = /^_?(?:base|bases|common|shared|components)$/
-
-/** Returns the fallback for a file that cannot be read. Its build reports the error. */
-function orElse<T>(fallback: T, read: () => T): T {
-  try {
-    return read()
-  } catch (error) {
-    if (error instanceof BuildError) return fallback
-    throw error
-  }
-}
 
 export function scanCheckout(checkout: Checkout, isRecursive: boolean): Scan {
   const { tree, inputs } = checkout
@@ -101,9 +91,24 @@ export function scanCheckout(checkout: Checkout, isRecursive: boolean): Scan {
   })
   // A file beside a kustomization is deployed only if the kustomization lists it.
   const loose = manifests.filter(path => !referenced.has(path) && !isBelow(path, kustomizations))
+  // An environment is still deployed if the one beside it extends it.
+  const extended = [...kustomizations.values()].flatMap(({ folder, references }) =>
+    references
+      .filter(
+        path =>
+          posix.dirname(path) === posix.dirname(folder) && kustomizations.get(path)?.isComponent === false,
+      )
+      .filter(
+        path =>
+          !['', findClusterName(folder, inputs, bootstrapped)].includes(
+            findClusterName(path, inputs, bootstrapped),
+          ),
+      )
+      .flatMap(path => kustomizations.get(path) ?? []),
+  )
   const entries = [
-    ...listTopKustomizations(kustomizations, referenced).map(({ folder, path }) =>
-      toEntry('kustomization', folder, [path]),
+    ...[...new Set([...listTopKustomizations(kustomizations, referenced), ...extended])].map(
+      ({ folder, path }) => toEntry('kustomization', folder, [path]),
     ),
     ...[...charts]
       .filter(folder => !isBelow(folder, charts))

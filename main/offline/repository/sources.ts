@@ -145,11 +145,11 @@ export class Sources {
     const isOtherRevision = !branches.includes(revision.replace(/^refs\/heads\//, ''))
     // Every repository has the path ".", so finding it shows nothing.
     if (isOther || isOtherRevision || (!isSame && path === '.')) {
-      build.hasUnknownFiles ||= found !== null && (path !== '.' || (!isOther && !isOtherRevision))
+      if (found !== null && !isOther && !isOtherRevision) build.hasUnknownFiles = true
       const source = isOtherRevision ? `revision ${revision} of ${label}` : label
       throw new BuildError(
         'remote',
-        `Its objects were not checked, because ${source} is not known to be this checkout.`,
+        `The delivery’s objects were not checked, because ${source} is not known to be this checkout.`,
       )
     }
     if (found === null)
@@ -207,5 +207,5 @@ export class Sources {
 /** For a build that cannot run, and may read any file. */
 export function unsupported(build: Build, reason: string): BuildError {
   build.hasUnknownFiles = true
-  return new BuildError('unsupported', `Its objects were not checked, because ${reason}.`)
+  return new BuildError('unsupported', `The delivery’s objects were not checked, because ${reason}.`)
 }

@@ -53,7 +53,10 @@ export function substitute(text: string, getVariable: GetVariable): string {
     const value = getVariable(name)
     if (defaultOperators.includes(operator)) return value || args.join('')
     if (value === undefined)
-      throw new BuildError('buildFailed', `The variable ${name} is not set and has no default.`)
+      throw new BuildError(
+        'buildFailed',
+        `The variable ${name} is not set and has no default, which is an error since kustomize-controller 1.9.`,
+      )
     return lengthSign === '' ? applyOperator(operator, value, args) : String(Buffer.byteLength(value))
   }
   return readUntil('', ['$$'], 0)

@@ -33,6 +33,8 @@ export interface BuiltObject {
   readonly object: KubeObject
   readonly locate: LocateField
   readonly unknown?: UnknownValues
+  /** It is in a chart's `crds` folder, from which Helm deletes nothing. */
+  readonly isChartCrd?: boolean
 }
 
 export interface RenderedObject extends BuiltObject {
@@ -54,6 +56,8 @@ export type OmissionCode =
   /** A plugin or an ApplicationSet. */
   | 'unsupported'
   | 'unknownValue'
+  /** A part of a commit whose result depends on timing, or on a deployer that is not known. */
+  | 'unknownEffect'
 
 /** Something that the repository deploys, but that could not be rendered. */
 export interface Omission {
