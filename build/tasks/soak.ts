@@ -4,6 +4,7 @@
 // --apply: server-side apply predictions and edits
 // --access: who-can results compared with access reviews
 // --engines: traces compared with real Kyverno and Gatekeeper controllers
+// --flux: repositories, reverts and denials compared with the real kustomize-controller
 // --install: every npm install method on every supported Node version
 // --tests: all suites at full size, including tests too slow for `.ci/run`
 import { ensureBrowser } from '../browser.ts'
@@ -73,6 +74,8 @@ if (process.argv.includes('--apply')) {
   process.exit(result.code)
 }
 await bundleIfStale()
+if (process.argv.includes('--flux'))
+  process.exit((await run(process.execPath, ['test/oracles/flux/run.ts', ...process.argv.slice(2)])).code)
 if (process.argv.includes('--streams')) {
   const result = await run(process.execPath, [
     '--disable-warning=ExperimentalWarning',

@@ -1,4 +1,4 @@
-/** Runs the real Gatekeeper and Kyverno controllers on loopback against a test cluster. */
+/** Runs the real Gatekeeper, Kyverno and Flux controllers on loopback against a test cluster. */
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, openSync, readFileSync } from 'node:fs'
@@ -17,8 +17,10 @@ export interface Controller {
 
 const gatekeeperModule = 'github.com/open-policy-agent/gatekeeper/v3'
 const kyvernoModule = 'github.com/kyverno/kyverno'
+const fluxModule = 'github.com/fluxcd/kustomize-controller'
 
 const programs = {
+  'kustomize-controller': { folder: 'flux', source: fluxModule },
   gatekeeper: { folder: 'gatekeeper', source: gatekeeperModule },
   gator: { folder: 'gatekeeper', source: `${gatekeeperModule}/cmd/gator` },
   kyverno: { folder: 'kyverno', source: `${kyvernoModule}/cmd/kyverno` },
@@ -74,7 +76,7 @@ async function launch(
 ): Promise<Controller> {
   const log = join(cluster.dir, `${name}.log`)
   const output = openSync(log, 'w')
-  const child = spawn(ensureOracleProgram(name), [`--kubeconfig=${cluster.kubeconfig}`, ...args], {
+  const child = spawn(ensureOracleProgram(name), args, {
     env: { HOME: cluster.dir, ...env },
     stdio: ['ignore', output, output],
   })
@@ -93,6 +95,12 @@ async function launch(
   await stop()
   throw new Error(`${name} did not start:\n${readFileSync(log, 'utf8').slice(-3000)}`)
 }
+
+const isReadyOn = (port: number): Promise<boolean> =>
+  fetch(`http://127.0.0.1:${port}/readyz`).then(
+    ({ ok }) => ok,
+    () => false,
+  )
 
 /** Never scheduled. It owns Gatekeeper's status objects, which the garbage collector would otherwise keep deleting. */
 const gatekeeperPod: KubeObject = {
@@ -133,6 +141,7 @@ export async function startGatekeeper(cluster: Cluster, flags: readonly string[]
   await install(cluster, [gatekeeperPod])
   const controller = await launch('gatekeeper', cluster, {
     args: [
+      `--kubeconfig=${cluster.kubeconfig}`,
       '--host=127.0.0.1',
       `--port=${port}`,
       `--health-addr=127.0.0.1:${healthPort}`,
@@ -147,11 +156,7 @@ export async function startGatekeeper(cluster: Cluster, flags: readonly string[]
       ...flags,
     ],
     env: { POD_NAMESPACE: 'gatekeeper-system', POD_NAME: 'gatekeeper' },
-    isReady: () =>
-      fetch(`http://127.0.0.1:${healthPort}/readyz`).then(
-        ({ ok }) => ok,
-        () => false,
-      ),
+    isReady: () => isReadyOn(healthPort),
   })
   const routeToLoopback = (webhook: unknown): object => ({
     ...fieldsOf(webhook),
@@ -188,6 +193,7 @@ export async function startKyverno(cluster: Cluster, flags: readonly string[] = 
   )
   return await launch('kyverno', cluster, {
     args: [
+      `--kubeconfig=${cluster.kubeconfig}`,
       `--serverIP=127.0.0.1:${port}`,
       '--webhookServerHost=127.0.0.1',
       `--webhookServerPort=${port}`,
@@ -223,5 +229,52 @@ export async function startKyverno(cluster: Cluster, flags: readonly string[] = 
       ])
       return code === 0
     },
+  })
+}
+
+/** A CRD that accepts any fields. */
+const openCrd = (group: string, kind: string, plural: string): KubeObject => ({
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: `${plural}.${group}` },
+  spec: {
+    group,
+    scope: 'Namespaced',
+    names: { kind, plural },
+    versions: [
+      {
+        name: 'v1',
+        served: true,
+        storage: true,
+        subresources: { status: {} },
+        schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+      },
+    ],
+  },
+})
+
+/** Starts Flux's kustomize-controller. No source-controller runs, so the caller writes each source's status. */
+export async function startKustomizeController(cluster: Cluster): Promise<Controller> {
+  const healthPort = await freePort()
+  const sources = { GitRepository: 'gitrepositories', OCIRepository: 'ocirepositories', Bucket: 'buckets' }
+  await install(cluster, [
+    ...readInstallManifest(
+      'flux',
+      fluxModule,
+      'config/crd/bases/kustomize.toolkit.fluxcd.io_kustomizations.yaml',
+    ),
+    ...Object.entries(sources).map(([kind, plural]) => openCrd('source.toolkit.fluxcd.io', kind, plural)),
+    openCrd('example.com', 'Widget', 'widgets'),
+  ])
+  return await launch('kustomize-controller', cluster, {
+    args: [
+      `--health-addr=127.0.0.1:${healthPort}`,
+      '--metrics-addr=0',
+      '--no-remote-bases',
+      '--requeue-dependency=1s',
+      '--concurrent=8',
+    ],
+    env: { KUBECONFIG: cluster.kubeconfig, TMPDIR: cluster.dir },
+    isReady: () => isReadyOn(healthPort),
   })
 }
