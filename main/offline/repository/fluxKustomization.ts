@@ -16,6 +16,7 @@ import {
 import { formatResultObject } from '#shared/printing/results.ts'
 import { type DeliveryContext, listDataReferences, withFluxMetadata } from './delivery.ts'
 import { type FileTree, resolveReference } from './fileTree.ts'
+import { decodeBuilt, decodeSettings } from './fluxDecoding.ts'
 import { buildKustomization, mergeImages } from './kustomize.ts'
 import { findKustomization } from './kustomizeFiles.ts'
 import { digestOf, parseOutput, readSettings, toBuiltObject } from './objects.ts'
@@ -29,6 +30,8 @@ interface VariableSet {
   readonly values: Fields | null
   /** Why the values are not used. */
   readonly unknownReason?: string
+  /** Fails the build, unless every object disables substitution. */
+  readonly error?: string
   readonly digest?: string | undefined
 }
 
@@ -52,7 +55,7 @@ export async function renderKustomization(
       ? {
           resources: listResources(tree, folder).map(file => `./${posix.relative(`/${folder}`, `/${file}`)}`),
         }
-      : readSettings(build.read(tree, path))
+      : decodeSettings(build, path, readSettings(build.read(tree, path)))
   const components = stringsOf(spec.components).filter(
     entry => spec.ignoreMissingComponents !== true || tree.find(resolveReference(folder, entry)) !== null,
   )
@@ -60,7 +63,7 @@ export async function renderKustomization(
   const isSubstituted =
     at(spec, 'postBuild', 'substituteStrategy') === 'Always' ||
     variables.some(({ values }) => values === null || Object.keys(values).length > 0)
-  return buildKustomization(build, {
+  const objects = await buildKustomization(build, {
     tree,
     folder,
     settings: addOverrides(own, { ...spec, components }),
@@ -72,9 +75,15 @@ export async function renderKustomization(
           `Secret ${built.object.metadata.name} is encrypted with SOPS, but spec.decryption is not set.`,
           built.locate(),
         )
-      return withFluxMetadata(isSubstituted ? substituteObject(built, yaml, variables) : built, delivery)
+      return isSubstituted ? substituteObject(built, yaml, variables) : built
     },
   })
+  return objects
+    .filter(
+      ({ object }) =>
+        object.kind !== 'Kustomization' || !object.apiVersion.startsWith('kustomize.config.k8s.io/'),
+    )
+    .map(built => withFluxMetadata(decodeBuilt(build, built), delivery))
 }
 
 /** What Flux builds in a folder that has no kustomization file. */
@@ -117,7 +126,7 @@ async function loadVariables(
     const found = await readData(reference)
     if (found === 'absent') {
       if (!reference.isOptional)
-        throw new BuildError('buildFailed', `${label}, which supplies variables, does not exist.`)
+        sets.push({ values: null, error: `${label}, which supplies variables, does not exist.` })
     } else if (found === 'unknown') sets.push({ values: null, unknownReason: `${label} is not available` })
     else {
       const values = { ...fieldsOf(found.object.data), ...fieldsOf(found.object.stringData) }
@@ -136,6 +145,7 @@ async function loadVariables(
 function substituteObject(built: BuiltObject, yaml: string, sets: readonly VariableSet[]): BuiltObject {
   const { labels, annotations } = built.object.metadata
   if ([labels?.[substituteKey], annotations?.[substituteKey]].includes('disabled')) return built
+  for (const { error } of sets) if (error !== undefined) throw new BuildError('buildFailed', error)
   const invalidName = sets
     .flatMap(({ values }) => Object.keys(values ?? {}))
     .find(name => !/^[a-z_]\w*$/i.test(name))

@@ -1,5 +1,6 @@
 /** Flux's post-build variable substitution. Source: fluxcd/pkg/envsubst. */
 
+import { isUtf8 } from 'node:buffer'
 import { RE2JS } from 're2js'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 import { BuildError } from './omissions.ts'
@@ -23,9 +24,12 @@ function checkLength(length: number): void {
 /** @throws BuildError for invalid syntax, or a variable without a value or default */
 export function substitute(text: string, getVariable: GetVariable): string {
   let offset = 0
-  const readUntil = (ends: string, escapes: readonly string[], depth: number): string => {
+  const readUntil = (ends: string, escapes: readonly string[], depth: number, isSingle = false): string => {
+    // Except in a default, an argument is either one variable or some text.
+    if (isSingle && text.startsWith('${', offset)) return readVariable(depth + 1)
     let result = ''
     while (offset < text.length && !ends.includes(text.charAt(offset))) {
+      if (isSingle && text.startsWith('${', offset)) throw syntaxError()
       if (text.startsWith('${', offset)) result += readVariable(depth + 1)
       else {
         if (escapes.some(sequence => text.startsWith(sequence, offset))) offset++
@@ -33,6 +37,7 @@ export function substitute(text: string, getVariable: GetVariable): string {
       }
       checkLength(result.length)
     }
+    if (isSingle && result === '') throw syntaxError()
     return result
   }
   const readVariable = (depth: number): string => {
@@ -44,14 +49,16 @@ export function substitute(text: string, getVariable: GetVariable): string {
     const isReplacement = operator.startsWith('/')
     const escapes = isReplacement ? ['$$', '\\/', '\\\\'] : []
     const separators = isReplacement ? '/' : operator === ':' ? ':}' : '}'
-    const args = /^[,^]|^$/.test(operator) ? [] : [readUntil(separators, escapes, depth)]
-    if (args.length > 0 && text[offset] !== '}') {
-      offset++
-      if (text[offset] !== '}') args.push(readUntil('}', escapes, depth))
+    const isDefault = defaultOperators.includes(operator)
+    const args = /^[,^]|^$/.test(operator) ? [] : [readUntil(separators, escapes, depth, !isDefault)]
+    if (isReplacement || (operator === ':' && text[offset] === ':')) {
+      if (text[offset] !== operator[0]) throw syntaxError()
+      while (text[offset] === operator[0]) offset++
+      if (!isReplacement || text[offset] !== '}') args.push(readUntil('}', escapes, depth, true))
     }
     if (text[offset++] !== '}') throw syntaxError()
     const value = getVariable(name)
-    if (defaultOperators.includes(operator)) return value || args.join('')
+    if (isDefault) return value || args.join('')
     if (value === undefined)
       throw new BuildError(
         'buildFailed',
@@ -85,10 +92,10 @@ function applyOperator(operator: string, value: string, [first = '', second]: re
       return second !== undefined && value.endsWith(first) ? value.slice(0, -first.length) + second : value
     case '#':
     case '##':
-      return trimPrefix(value, first, operator === '##')
+      return toText(trimPrefix(value, first, operator === '##'))
     case '%':
     case '%%':
-      return reverse(trimPrefix(reverse(value), reverse(first), operator === '%%'))
+      return reverse(trimPrefix(reverse(value), reverse(first), operator === '%%').toString())
     default:
       return value
   }
@@ -99,20 +106,32 @@ const reverse = (text: string): string => [...text].reverse().join('')
 /** Offsets count bytes. A negative one counts from the end. */
 function getSubstring(value: string, offset: string, length: string | undefined): string {
   if (![offset, length ?? '0'].every(text => /^[+-]?\d+$/.test(text))) return value
-  return Buffer.from(value)
-    .subarray(Number(offset))
-    .subarray(0, length === undefined ? undefined : Number(length))
-    .toString()
+  return toText(
+    Buffer.from(value)
+      .subarray(Number(offset))
+      .subarray(0, length === undefined ? undefined : Number(length)),
+  )
 }
 
-function trimPrefix(value: string, glob: string, isLongest: boolean): string {
+function toText(bytes: Buffer): string {
+  if (isUtf8(bytes)) return bytes.toString()
+  throw new BuildError(
+    'buildFailed',
+    'A variable is cut inside a non-ASCII character, because Flux counts bytes.',
+  )
+}
+
+function trimPrefix(value: string, glob: string, isLongest: boolean): Buffer {
   if (/[[\\]/.test(glob) || value.length + glob.length > maxPatternInput)
     throw new BuildError('unknownValue', 'A variable uses a pattern that Gatehouse does not evaluate.')
   const pattern = RE2JS.compile(
     [...glob].map(char => (char === '*' ? '.*' : char === '?' ? '.' : RE2JS.quote(char))).join(''),
   )
-  const lengths = Array.from({ length: value.length }, (_, index) => index + 1)
-  return value.slice(
-    (isLongest ? lengths.reverse() : lengths).find(length => pattern.matches(value.slice(0, length))),
+  const bytes = Buffer.from(value)
+  const lengths = Array.from({ length: bytes.length }, (_, index) => index + 1)
+  return bytes.subarray(
+    (isLongest ? lengths.reverse() : lengths).find(length =>
+      pattern.matches(bytes.toString('utf8', 0, length)),
+    ),
   )
 }

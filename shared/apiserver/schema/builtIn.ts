@@ -46,6 +46,21 @@ export function validateBuiltInSchema(
   ]
 }
 
+/** What remains after a Go client decodes the object. An object that it cannot decode is returned unchanged. */
+export function dropUnknownFields<Value>(
+  schemas: SchemaSet,
+  object: Value,
+  minor = 36,
+): { readonly value: Value; readonly dropped: readonly string[] } {
+  const { schema } = compileSchema(schemas, minor)
+  const problems = findDecodeErrors(schema, object)
+  if (problems.length === 0 || problems.some(({ stage }) => stage === 'decode'))
+    return { value: object, dropped: [] }
+  const value = structuredClone(object)
+  findDecodeErrors(schema, value, Reflect.deleteProperty)
+  return { value, dropped: problems.map(({ field }) => field) }
+}
+
 /** @param ignoredField The top-level field that this write cannot change. */
 function validateFields(
   schema: StructuralSchema,

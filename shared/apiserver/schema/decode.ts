@@ -16,7 +16,11 @@ interface Position {
  * Simulates decoding a built-in kind, reporting the first type error and all unknown fields. Go type names
  * are derived from schema names, so named string and map types appear as their underlying type.
  */
-export function findDecodeErrors(root: StructuralSchema, object: unknown): readonly FieldProblem[] {
+export function findDecodeErrors(
+  root: StructuralSchema,
+  object: unknown,
+  onUnknownField?: (parent: object, name: string) => void,
+): readonly FieldProblem[] {
   const typeErrors: FieldProblem[] = []
   const unknownFields: FieldProblem[] = []
   function decode(
@@ -44,8 +48,10 @@ export function findDecodeErrors(root: StructuralSchema, object: unknown): reado
       const child = { ...position, path: childPath(path, name) }
       if (property)
         decode(property, field, { ...child, struct: structName, goPath: childPath(goPath, name) }, depth + 1)
-      else if (isMapping(schema.json.properties)) unknownFields.push(unknownField(child.path))
-      else decode(schema.additional, field, child, depth + 1)
+      else if (isMapping(schema.json.properties)) {
+        unknownFields.push(unknownField(child.path))
+        onUnknownField?.(fieldsOf(value), name)
+      } else decode(schema.additional, field, child, depth + 1)
     }
   }
   decode(root, object, { path: '', struct: '', goPath: '' }, 0)

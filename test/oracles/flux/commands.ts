@@ -55,8 +55,9 @@ export async function compareCommands(flux: FluxCluster): Promise<Tally> {
     }),
   )
   const context = (await flux.cluster.kubectl(['config', 'current-context'])).stdout.trim()
+  // By default, trace checks a creation, in which no field is immutable.
   const commands = [
-    ['trace'],
+    ['trace', '--operation=patch'],
     ['plan'],
     ['plan', '--base', writeCheckout(flux.folder, base), '--context', context],
   ]

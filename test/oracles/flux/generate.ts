@@ -190,10 +190,13 @@ function generateApp(random: Random, namespace: string, name: string): App {
 function toFiles(namespace: string, name: string, { files, spec }: App): RepositoryFiles {
   return {
     // Without the dependency, a child could build the new commit with its old spec.
-    [`clusters/main/${name}.yaml`]: stringify(kustomization(namespace, name, {
-      dependsOn: [{ name: 'root' }],
-      ...spec,
-    }), { defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN', lineWidth: 0 }),
+    [`clusters/main/${name}.yaml`]: stringify(
+      kustomization(namespace, name, {
+        dependsOn: [{ name: 'root' }],
+        ...spec,
+      }),
+      { defaultStringType: 'QUOTE_DOUBLE', defaultKeyType: 'PLAIN', lineWidth: 0 },
+    ),
     ...Object.fromEntries(
       Object.entries(files).map(([path, file]) => [posix.join('apps', name, path), file]),
     ),
