@@ -5,7 +5,7 @@ import {
   type TableSnapshot,
 } from '#renderer/components/table/index.ts'
 import type { Tone } from '#renderer/components/ui/index.ts'
-import type { ContextEntry, Row, SessionState } from '#shared/ipc/index.ts'
+import { type ContextEntry, chooseClusterReason, type Row, type SessionState } from '#shared/ipc/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 const columnWidths: readonly (readonly [name: string, maxChars: number])[] = [
@@ -95,6 +95,7 @@ export function getSessionStatus(
     case 'loginNeeded':
       return { text: 'sign-in required', tone: 'warning' }
     case 'unreachable':
+      if (session.reason?.reason === chooseClusterReason) return { text: 'no cluster chosen' }
       return { text: isSnapshot ? 'failed to load' : 'unreachable', tone: 'bad' }
     default:
       return null
