@@ -58,6 +58,7 @@ function listNotes({ notChecked, skipped }: Coverage): readonly string[] {
       : items
   const labels = {
     notManifest: 'Skipped, not a manifest',
+    hidden: 'Skipped, a hidden folder',
     notDeployed: 'Skipped, not deployed to this cluster',
   }
   return [

@@ -5,7 +5,6 @@ export { type Coverage, fromOmission, isBuildError, type NotChecked } from './co
 export { getApplyMode, isForced } from './lifecycle.ts'
 export { repositoryLimits } from './limits.ts'
 export { keyOf, readManifestFile } from './objects.ts'
-export { formatOmission } from './omissions.ts'
 export { labelOf } from './references.ts'
 export type { RenderOptions } from './renderer.ts'
 export { Repository } from './repository.ts'

@@ -1,5 +1,5 @@
 import type { FilePosition } from '#shared/printing/results.ts'
-import type { Omission, OmissionCode } from './types.ts'
+import type { OmissionCode } from './types.ts'
 
 /** Stops one build, or a part of it. The other builds continue. */
 export class BuildError extends Error {
@@ -11,12 +11,6 @@ export class BuildError extends Error {
     this.code = code
     this.position = position
   }
-}
-
-/** For example `apps.yaml:3: Kustomization flux-system/apps: MESSAGE`. */
-export function formatOmission({ deployer, message, position }: Omission): string {
-  const location = position === undefined ? '' : `${position.file}:${position.line}: `
-  return `${location}${deployer.delivery === null && location !== '' ? '' : `${deployer.id}: `}${message}`
 }
 
 /** Returns the fallback for a file that cannot be read. Its build reports the error. */

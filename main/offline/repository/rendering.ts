@@ -83,7 +83,10 @@ export function toRendering({ name, results }: ClusterBuilds, tree: DiskTree, sc
     objects,
     deployers: results.map(({ deployer }) => deployer),
     omissions: [...omissions, ...conflicts],
-    skipped: skipped.filter(({ file }) => !failedFiles.has(file)),
+    skipped: [
+      ...skipped.filter(({ file }) => !failedFiles.has(file)),
+      ...scan.hiddenFolders.map((path): SkippedFile => ({ file: tree.displayPath(path), reason: 'hidden' })),
+    ],
     assumptions: [...new Set(results.flatMap(({ build }) => build.assumptions))],
   }
 }

@@ -26,6 +26,7 @@ export interface Entry {
 
 export interface Scan {
   readonly files: readonly string[]
+  readonly hiddenFolders: readonly string[]
   readonly entries: readonly Entry[]
   /** As written, before any patches. */
   readonly deliveries: readonly BuiltObject[]
@@ -41,8 +42,10 @@ const sharedNames = /^_?(?:base|bases|common|shared|components)$/
 
 export function scanCheckout(checkout: Checkout, isRecursive: boolean): Scan {
   const { tree, inputs } = checkout
+  const hiddenFolders: string[] = []
   const shouldEnter = (folder: string): boolean => {
     const name = posix.basename(folder)
+    if (isRecursive && name.startsWith('.') && name !== '.github') hiddenFolders.push(folder)
     return isRecursive && !name.startsWith('.') && name !== 'node_modules'
   }
   const files = [
@@ -120,7 +123,7 @@ export function scanCheckout(checkout: Checkout, isRecursive: boolean): Scan {
   const needsRendering =
     kustomizations.size + charts.size + deliveries.length > 0 ||
     manifests.some(path => orElse(false, () => tree.read(path).bytes.includes(sopsMarker)))
-  return { files, entries, deliveries, needsRendering }
+  return { files, hiddenFolders, entries, deliveries, needsRendering }
 }
 
 const isBelow = (path: string, folders: { has(folder: string): boolean }): boolean =>

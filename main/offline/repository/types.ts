@@ -75,7 +75,7 @@ export interface Omission {
 
 export interface SkippedFile {
   readonly file: string
-  readonly reason: 'notManifest' | 'notDeployed'
+  readonly reason: 'notManifest' | 'notDeployed' | 'hidden'
 }
 
 /** What one cluster receives. */
