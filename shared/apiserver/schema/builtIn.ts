@@ -56,7 +56,7 @@ export function dropUnknownFields<Value>(
   const problems = findDecodeErrors(schema, object)
   if (problems.length === 0 || problems.some(({ stage }) => stage === 'decode'))
     return { value: object, dropped: [] }
-  const value = structuredClone(object)
+  const value: Value = JSON.parse(JSON.stringify(object))
   findDecodeErrors(schema, value, Reflect.deleteProperty)
   return { value, dropped: problems.map(({ field }) => field) }
 }
