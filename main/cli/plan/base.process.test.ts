@@ -179,6 +179,27 @@ describe.skipIf(lacksBuildTools)('plan --base without a cluster', () => {
   const flux = (spec = {}) => ({ 'clusters/a/apps.yaml': fluxKustomization('apps', spec) })
   it.each<[string, RepositoryFiles, RepositoryFiles, number, string]>([
     [
+      'a pruned Namespace that is still used',
+      { ...flux(), 'apps/ns.yaml': { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } } },
+      { 'apps/ns.yaml': null },
+      1,
+      'needs Namespace shop, which this change deletes',
+    ],
+    [
+      'a pruned object without a CRD',
+      { ...flux(), 'apps/a.yaml': { ...configMap('a'), apiVersion: 'example.com/v1', kind: 'Widget' } },
+      { 'apps/a.yaml': null },
+      0,
+      '1 change',
+    ],
+    [
+      'an unknown project',
+      {},
+      { 'argo/a.yaml': argoApplication('a', { path: 'apps' }, { project: 'typo' }) },
+      3,
+      'needs AppProject argocd/typo',
+    ],
+    [
       'a removal under an ApplicationSet',
       { 'set.yaml': set },
       { 'apps/web.yaml': null },

@@ -164,7 +164,7 @@ async function checkReferences(
     // These kinds are often created outside Git, and a build that failed may be what defines the object.
     const mayExist =
       !isOffline ||
-      ['Secret', 'ServiceAccount'].includes(to.kind) ||
+      ['Secret', 'ServiceAccount', 'AppProject'].includes(to.kind) ||
       changes.omissions.some(({ code }) => code === 'buildFailed')
     if (found === 'unknown' && mayExist)
       notChecked.push({

@@ -107,7 +107,8 @@ function summarize(result: PlanResult): string {
   const concernCount = countConcerns(impact) + listDangers(result).length
   let verdict = 'nothing breaks'
   if (impact.breaks.length > 0) verdict = pluralize(impact.breaks.length, 'new problem')
-  else if (incomplete.length + rejections.length > 0) verdict = 'no new problems found'
+  else if (rejections.length > 0) verdict = 'no other problems found'
+  else if (incomplete.length > 0) verdict = 'no new problems found'
   else if (concernCount > 0) verdict = `${pluralize(concernCount, 'effect')} to review`
   return `Plan: ${pluralize(changeCount, 'change')}, ${rejections.length > 0 ? `${rejections.length} rejected, ` : ''}${verdict}`
 }

@@ -14,6 +14,8 @@ export interface PlanOutput {
   readonly result: PlanResult
 }
 
+const exitCodesBySeverity = [2, 1, 3, 0]
+
 export function getExitCode(plans: readonly PlanOutput[]): number {
   const codes = plans.map(({ result: { impact, rejections, incomplete, coverage } }) =>
     adjustExitCode(
@@ -21,7 +23,7 @@ export function getExitCode(plans: readonly PlanOutput[]): number {
       coverage,
     ),
   )
-  return [2, 1, 3].find(code => codes.includes(code)) ?? 0
+  return exitCodesBySeverity.find(code => codes.includes(code)) ?? 0
 }
 
 export function printPlans(
@@ -37,7 +39,8 @@ export function printPlans(
     const incomplete = plans.flatMap(({ result }) => listIncomplete(result).map(text => label(result, text)))
     console.log(JSON.stringify(isList ? { version: 1, clusters, incomplete } : clusters[0], null, 2))
   }
-  for (const [index, { api, result }] of plans.entries()) {
+  const rankOf = (plan: PlanOutput): number => exitCodesBySeverity.indexOf(getExitCode([plan]))
+  for (const [index, { api, result }] of plans.toSorted((a, b) => rankOf(a) - rankOf(b)).entries()) {
     if (format === 'text')
       console.log(`${index > 0 ? '\n' : ''}${label(result, formatPlanResult(api, result))}`)
     printIncomplete(result.incomplete)

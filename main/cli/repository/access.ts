@@ -43,9 +43,11 @@ export async function readAccess(source: OpenedSource): Promise<SourceAccess> {
   const reads = new Map<string, ReturnType<ClusterAccess['get']>>()
   const read = async (reference: FluxReference): ReturnType<ClusterAccess['get']> => {
     const info = resources.find(
-      ({ group, kind }) => kind === reference.kind && (group === '' || group.endsWith('.fluxcd.io')),
+      ({ group, kind }) => kind === reference.kind && /^$|\.fluxcd\.io$|^argoproj\.io$/.test(group),
     )
     const found = info === undefined ? 'unknown' : await readObject(source, info, reference)
+    // A project is in Argo CD's namespace, which need not be that of its Applications.
+    if (found === 'absent' && reference.kind === 'AppProject') return 'unknown'
     // Files rarely include the objects that were created when the cluster was set up.
     return found === 'absent' && source.entry.origin === 'snapshot' ? 'unknown' : found
   }

@@ -50,12 +50,14 @@ function summarize({ cluster, checkedCount, unchangedCount, notChecked, skipped 
   return `${cluster === '' ? 'Input' : `Cluster ${cluster}`}: ${parts.filter(Boolean).join(', ')}`
 }
 
-function listNotes({ notChecked, skipped }: Coverage): readonly string[] {
+function listNotes({ notChecked, skipped, unchangedCount }: Coverage): readonly string[] {
   const notes = notChecked.filter(({ isNote }) => isNote).map(formatItem)
   const shorten = (items: readonly string[]): readonly string[] =>
     items.length > maxListed
       ? [...items.slice(0, maxListed), `and ${items.length - maxListed} more (see -o json)`]
       : items
+  // With --base, a skipped file is reported as not checked if it changes.
+  const listed = skipped.filter(({ reason }) => unchangedCount === undefined || reason === 'hidden')
   const labels = {
     notManifest: 'Skipped, not a manifest',
     hidden: 'Skipped, a hidden folder',
@@ -63,7 +65,7 @@ function listNotes({ notChecked, skipped }: Coverage): readonly string[] {
   }
   return [
     ...shorten(notes),
-    ...[...Map.groupBy(skipped, ({ reason }) => reason)].map(
+    ...[...Map.groupBy(listed, ({ reason }) => reason)].map(
       ([reason, files]) => `${labels[reason]}: ${shorten(files.map(({ file }) => file)).join(', ')}`,
     ),
   ]

@@ -5,7 +5,12 @@ import { deploysObjects, getArgoSources, getFluxSource } from '#shared/kinds/ind
 import { isEqual } from '#shared/kube/index.ts'
 import { deletesObjects, getApplyMode, isKept } from './lifecycle.ts'
 import { keyOf } from './objects.ts'
-import { findNewMissingReferences, labelOf, type MissingReference } from './references.ts'
+import {
+  findDeletedContainers,
+  findNewMissingReferences,
+  labelOf,
+  type MissingReference,
+} from './references.ts'
 import type { Deployer, Omission, RenderedObject, Rendering } from './types.ts'
 
 export interface ChangedObject extends RenderedObject {
@@ -22,7 +27,7 @@ export interface RenderingChanges {
   /** The omissions that the commit adds or affects. */
   readonly omissions: readonly Omission[]
   readonly existingOmissions: readonly Omission[]
-  /** References of deliveries that the repository no longer resolves. The cluster may still have the objects. */
+  /** References that the repository no longer resolves. The cluster may still have the objects. */
   readonly missingReferences: readonly MissingReference[]
 }
 
@@ -45,6 +50,7 @@ export function compareRenderings(base: Rendering, head: Rendering): RenderingCh
   const omissions = compareOmissions(base, head)
   const removals = new Removals(base, head, omissions.omissions)
   const removed = base.objects.filter(({ object, isImplicit }) => !isImplicit && !after.has(keyOf(object)))
+  const deleted = removed.filter(item => removals.ofObject(item) === 'deleted')
   const remaining = new Set(head.omissions.map(omissionKey))
   // What was never rendered cannot be forecast when it is removed, either.
   const removedOmissions = base.omissions
@@ -63,7 +69,7 @@ export function compareRenderings(base: Rendering, head: Rendering): RenderingCh
   return {
     changed,
     unchangedCount: head.objects.length - changed.length,
-    deleted: removed.filter(item => removals.ofObject(item) === 'deleted'),
+    deleted,
     orphaned: removed.filter(item => removals.ofObject(item) === 'orphaned'),
     omissions: [
       ...omissions.omissions,
@@ -72,7 +78,7 @@ export function compareRenderings(base: Rendering, head: Rendering): RenderingCh
       ...findUnknownPruning(base, removed, removals),
     ],
     existingOmissions: omissions.existingOmissions,
-    missingReferences: findNewMissingReferences(base, head),
+    missingReferences: [...findNewMissingReferences(base, head), ...findDeletedContainers(deleted, head)],
   }
 }
 

@@ -28,6 +28,37 @@ export function findNewMissingReferences(base: Rendering, head: Rendering): read
   })
 }
 
+/** Deleting a Namespace or CRD deletes its objects too. Returns the first that the head still has, for each. */
+export function findDeletedContainers(
+  deleted: readonly RenderedObject[],
+  head: Rendering,
+): readonly MissingReference[] {
+  return deleted.flatMap(
+    ({
+      object: {
+        kind,
+        metadata: { name },
+        spec,
+      },
+    }) => {
+      if (kind !== 'Namespace' && kind !== 'CustomResourceDefinition') return []
+      const from = head.objects.find(({ object }) =>
+        kind === 'Namespace'
+          ? object.metadata.namespace === name
+          : object.kind === textAt(spec, 'names', 'kind') &&
+            object.apiVersion.startsWith(`${textAt(spec, 'group')}/`),
+      )
+      return from === undefined
+        ? []
+        : {
+            from,
+            field: kind === 'Namespace' ? 'metadata.namespace' : 'kind',
+            to: { kind, namespace: '', name },
+          }
+    },
+  )
+}
+
 /** For example `Deployment shop/web`. */
 export const labelOf = ({ object }: Pick<RenderedObject, 'object'>): string =>
   formatResultObject(toManifestRef(object))
@@ -59,7 +90,9 @@ function listReferences(from: RenderedObject): readonly MissingReference[] {
     namespace: object.metadata.namespace ?? '',
     name: textAt(object, 'spec', 'serviceAccountName'),
   }
+  const project = { ...account, kind: 'AppProject', name: textAt(object, 'spec', 'project') }
   return [
+    ...(['', 'default'].includes(project.name) ? [] : [{ from, field: 'spec.project', to: project }]),
     ...(source === null ? [] : [{ from, field: `spec.${sourceField}.name`, to: source }]),
     ...(account.name === '' ? [] : [{ from, field: 'spec.serviceAccountName', to: account }]),
     ...getFluxDependencies(object).map((to, index) => ({ from, field: `spec.dependsOn[${index}].name`, to })),

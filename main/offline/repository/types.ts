@@ -95,6 +95,6 @@ export interface Rendering {
 export interface ClusterAccess {
   /** Its deliveries and their sources. */
   readonly objects: readonly KubeObject[]
-  /** Reads a ConfigMap or Secret. */
+  /** Reads an object that a delivery names. */
   get(reference: FluxReference): Promise<KubeObject | 'absent' | 'unknown'>
 }

@@ -46,7 +46,8 @@ export function buildInferredGroups(kinds: readonly InferredKind[]): readonly Gr
       responseKind: { group, version, kind },
       scope: namespaced ? 'Namespaced' : 'Cluster',
       singularResource: kind.toLowerCase(),
-      verbs: readOnlyVerbs,
+      // A plan can delete the objects of a snapshot, but metrics are never stored.
+      verbs: group === 'metrics.k8s.io' ? readOnlyVerbs : ['delete', ...readOnlyVerbs],
     }
     return {
       metadata: group === '' ? {} : { name: group },
