@@ -56,9 +56,16 @@ export function dropUnknownFields<Value>(
   const problems = findDecodeErrors(schema, object)
   if (problems.length === 0 || problems.some(({ stage }) => stage === 'decode'))
     return { value: object, dropped: [] }
-  const value: Value = JSON.parse(JSON.stringify(object))
+  const value = copyValue(object) as Value
   findDecodeErrors(schema, value, Reflect.deleteProperty)
   return { value, dropped: problems.map(({ field }) => field) }
+}
+
+/** A round trip through JSON text would fail on a bigint. */
+function copyValue(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(copyValue)
+  if (!isMapping(value)) return value
+  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, copyValue(item)]))
 }
 
 /** @param ignoredField The top-level field that this write cannot change. */
