@@ -58,6 +58,26 @@ describe.skipIf(lacksBuildTools)('a repository as input', () => {
     expect(await run(`apply --yes -k ${folder}/app`)).toMatchObject({ code: 2 })
   })
 
+  it('masks the values of a generated Secret', async () => {
+    const checkOut = (value: string): string =>
+      write({
+        'kustomization.yaml': {
+          namespace: 'new',
+          resources: ['a.yaml'],
+          secretGenerator: [
+            { name: 'token', literals: [`a=${value}`], options: { disableNameSuffixHash: true } },
+          ],
+        },
+        'a.yaml': { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'new' } },
+      })
+    const folder = checkOut('planted-one')
+    for (const command of ['trace -o json', 'diff', `plan -o json --base ${checkOut('planted-two')}`]) {
+      const { stdout, stderr } = await run(`${command} -f ${folder}`)
+      expect(stdout).toMatch(/token|1 change/)
+      expect(stdout + stderr).not.toMatch(new RegExp(`planted|${btoa('plante')}`))
+    }
+  })
+
   it('plans, diffs and audits what is built', async () => {
     expect(await run(`plan -R -f apps/overlay -o github ${cluster}`)).toMatchObject({
       code: 1,

@@ -1,4 +1,5 @@
 /** Reviews and fixes of managed objects. The real kustomize builds each patch, and kubectl applies it as Flux would. */
+
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,6 +9,7 @@ import type { Commit } from '#shared/gitops/index.ts'
 import { guessResourceName, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
 import type { runCli } from '../../support/cli.ts'
+import { configMap, deployment as createDeployment, writeFiles } from '../../support/repository.ts'
 import { findTool } from '../../support/tools.ts'
 import { deployment, nativeCase, scopeLabel } from '../rollout/objects.ts'
 import type { WriteHarness } from '../writesEngine.ts'
@@ -133,6 +135,23 @@ export function testManagedObjects(getFixture: GetFixture): void {
     await kubectl('apply -f -', readCase('objects.yaml'))
     const { engine, context } = getFixture().app
     await engine.contexts.get(context).refreshDiscovery()
+  })
+
+  it('forecasts a key that a commit removes after a client-side apply, and writes nothing', async () => {
+    const env = [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'pull-request', key: 'a' } } }]
+    const checkOut = (data: object): string =>
+      writeFiles(mkdtempSync(join(getFixture().app.home, 'checkout-')), {
+        'all.yaml': [configMap('pull-request', data), createDeployment({ env }, 'pull-request')],
+      })
+    const base = checkOut({ a: '1', b: '2' })
+    await kubectl(`apply -f ${base}`)
+    const stored = await kubectl('get configmap pull-request -n shop -o json')
+    const findBreaks = async (data: object) =>
+      JSON.parse((await gatehouse(`plan -f ${checkOut(data)} --base ${base} -o json`)).stdout).breaks
+    expect(await findBreaks({ a: '1' })).toEqual([])
+    expect(JSON.stringify(await findBreaks({ b: '2' }))).toMatch(/key a\b/i)
+    expect(await kubectl('get configmap pull-request -n shop -o json')).toBe(stored)
+    await kubectl(`delete -f ${base}`)
   })
 
   it.each(['apply --dry-run server', 'diff', 'plan', 'plan -o json'])(
