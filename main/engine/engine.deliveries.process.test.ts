@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
-import { healthOf } from '#shared/kinds/index.ts'
+import { describePendingRequest, healthOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
+  crashing,
+  deployment,
   findNode,
   getProblems,
   hoursAgo,
@@ -9,6 +11,7 @@ import {
   object,
   objectMap,
   openSnapshot,
+  running,
   setUpEngine,
 } from '#test/support/snapshotMaps.ts'
 
@@ -141,7 +144,7 @@ it('shows that a failing source holds a Ready consumer at an old revision', asyn
     kustomization('a', { sourceRef }, { ...ready(), lastAppliedRevision: `main@sha1:${'c'.repeat(40)}` }),
   ])
   expect(await getProblems(context)).toMatchObject([
-    { affectedCount: 2, evidence: [{ text: expect.stringContaining('stays at ccccccc') }] },
+    { affectedCount: 2, harm: 'blocked', evidence: [{ text: expect.stringContaining('stays at ccccccc') }] },
   ])
   expect(findNode(await objectMap(context, 'Kustomization/a'), 'Kustomization', 'a')).toMatchObject({
     health: { reason: 'Source failing' },
@@ -179,3 +182,87 @@ it.each([
     expect(healthOf(application as KubeObject).reason).toBe(reason)
   },
 )
+
+const instance = { 'app.kubernetes.io/instance': 'api' }
+const managed = [{ group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'api' }]
+
+it.each([
+  [{ app: 'api' }, { namespace: 'team' }, [], 0],
+  [{ app: 'api' }, { namespace: 'shop' }, [], 0],
+  [instance, { namespace: 'team' }, [], 0],
+  [instance, { namespace: 'shop', name: 'remote' }, managed, 0],
+  [instance, { namespace: 'shop' }, [], 1],
+  [{ app: 'api' }, { namespace: 'team' }, managed, 1],
+])(
+  'groups labels %j with an Application for %j that lists %j: %i',
+  async (labels, destination, resources, count) => {
+    const context = await openSnapshot([
+      ...deployment('api', [running], { labels }),
+      object('Application/api', {
+        spec: { destination: { name: 'in-cluster', ...destination } },
+        status: { resources },
+      }),
+    ])
+    const { groups } = await namespaceMap(context, { summarize: { namespaces: [] } })
+    expect(groups.find(({ application }) => application?.source === 'Argo CD')?.summary?.workloadCount).toBe(
+      count,
+    )
+  },
+)
+
+it('rates a manifest as unknown, and a new delivery as progressing', async () => {
+  const apiVersion = 'kustomize.toolkit.fluxcd.io/v1'
+  const metadata = { uid: undefined, creationTimestamp: undefined }
+  const context = await openSnapshot([
+    object('Application/a', { metadata }),
+    object('Kustomization/b', { apiVersion, metadata }),
+    object('Kustomization/c', { apiVersion }),
+  ])
+  const { groups } = await namespaceMap(context, { summarize: { namespaces: [] } })
+  expect(Object.fromEntries(groups.map(({ title, state }) => [title, state]))).toEqual({
+    a: 'unknown',
+    b: 'unknown',
+    c: 'progressing',
+  })
+  expect(await getProblems(context)).toEqual([])
+})
+
+it.each([
+  ['for source 2 of 2: authentication required', 'cannot read repository https://example.com/b'],
+  ['authentication required', 'cannot read a repository'],
+  [
+    'Failed to load target state: for source 1 of 2: bad YAML',
+    'cannot load manifests from https://example.com/a',
+  ],
+  ['Failed to load live state', 'cannot sync: ComparisonError'],
+])('names the failure of a Healthy Application: %s', async (message, title) => {
+  const application = object('Application/a', {
+    spec: { sources: ['a', 'b'].map(name => ({ repoURL: `https://user:planted@example.com/${name}` })) },
+    status: { health: { status: 'Healthy' }, conditions: [{ type: 'ComparisonError', message }] },
+  })
+  expect(await getProblems(await openSnapshot([application]))).toMatchObject([
+    { title: `Application a ${title}`, harm: 'blocked', blocksRequests: false },
+  ])
+})
+
+it('keeps an outage Down if it also fails a delivery', async () => {
+  const status = {
+    ...ready('HealthCheckFailed'),
+    inventory: { entries: [{ id: 'shop_api_apps_Deployment' }] },
+  }
+  const context = await openSnapshot([kustomization('a', {}, status), ...deployment('api', [crashing])])
+  expect(await getProblems(context)).toMatchObject([{ harm: 'down', affectedCount: 2 }])
+})
+
+const requested = { 'reconcile.fluxcd.io/requestedAt': 'now' }
+
+it.each([
+  ['Kustomization', { annotations: requested }, 'Reconcile'],
+  ['Kustomization', { annotations: requested, status: { lastHandledReconcileAt: 'now' } }, undefined],
+  ['HelmRelease', { annotations: { ...requested, 'reconcile.fluxcd.io/resetAt': 'now' } }, 'Retry'],
+  ['Application', { annotations: { 'argocd.argoproj.io/refresh': 'hard' } }, 'Refresh'],
+  ['Application', { operation: {} }, 'Sync'],
+  ['Application', { operation: {}, status: { operationState: { phase: 'Running' } } }, undefined],
+])('finds the pending request of a %s with %j', (kind, fields, request) => {
+  expect(describePendingRequest(object(`${kind}/a`, fields))?.split(' ')[0]).toBe(request)
+})

@@ -322,8 +322,8 @@ describe('problems', () => {
       }),
     ])
     expect(await getProblems(context)).toMatchObject([
-      { code: 'crash' },
-      { detail: 'authentication required' },
+      { detail: 'authentication required', harm: 'blocked' },
+      { code: 'crash', harm: 'down' },
     ])
   })
 

@@ -88,3 +88,12 @@ it('distinguishes a Role from a ClusterRole of the same name', () => {
   const [row] = toRows(objects, applyEdits(objects, { 'binding roleRef kind': 'Role' }))
   expect(row?.cells[0]?.differences[0]?.summary).toBe('roleRef.kind Role here, ClusterRole in staging')
 })
+
+it('sorts applications by the namespace and name that their rows show', () => {
+  const create = (name: string, namespace: string, app: string) => ({
+    ...createWorkload(name, 'cart:2'),
+    metadata: { name, namespace, labels: { app } },
+  })
+  const objects = { a: create('a', 'shop', 'y'), b: create('b', 'shop', 'x'), c: create('c', 'labs', 'z') }
+  expect(toRows(objects, objects).map(({ object }) => object.name)).toEqual(['z', 'x', 'y'])
+})

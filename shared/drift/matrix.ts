@@ -75,10 +75,20 @@ export function* buildMatrix(
       Number(hasDifference(b.cells)) - Number(hasDifference(a.cells)) ||
       order.indexOf(a.category) - order.indexOf(b.category) ||
       rankWorkload(a) - rankWorkload(b) ||
+      compareApplications(a, b) ||
       compareNames(a.object.name, b.object.name) ||
       compareNames(a.id, b.id),
   )
   return { isLoading, pending, items, sameCount, incomplete: listGaps(columns, isLoading ? [] : items) }
+}
+
+/** Workloads are shown under the namespace and name of their application. */
+function compareApplications(a: DriftItem, b: DriftItem): number {
+  if (a.category !== 'application' || !a.application || !b.application) return 0
+  return (
+    compareNames(a.application.namespace, b.application.namespace) ||
+    compareNames(a.application.name, b.application.name)
+  )
 }
 
 /** Unfinished rollouts come first, and workloads that the user cannot read come last. */

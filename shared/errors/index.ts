@@ -67,6 +67,9 @@ export function isNotInSnapshot(error: AppErrorBody | null | undefined): boolean
   return error?.reason === notInSnapshotReason
 }
 
+/** The error `reason` for a list of which a snapshot is known to have only a part. */
+export const partialSnapshotReason = 'PartialSnapshot'
+
 /** Makes the compiler check that a switch is exhaustive. */
 export function assertNever(value: never): never {
   throw new Error(`unexpected value: ${JSON.stringify(value)}`)

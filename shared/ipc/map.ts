@@ -145,7 +145,7 @@ export interface ClusterProblem extends Cause {
   readonly chain: readonly LinkedObject[]
   /** Whether a malfunction makes API requests fail. False for a policy that denies as intended. */
   readonly blocksRequests: boolean
-  /** `down` if something does not run or gets no traffic, and `atRisk` if it still works. */
+  /** `blocked` if requests or deliveries fail, `down` if something does not run or gets no traffic. */
   readonly harm?: 'blocked' | 'down' | 'atRisk'
   /** The affected namespaces. Null for all of them. */
   readonly namespaces: readonly string[] | null

@@ -11,6 +11,7 @@ export interface OutOfSyncObject extends GroupKind {
   readonly requiresPruning: boolean
 }
 
+export const requestedAtKey = 'reconcile.fluxcd.io/requestedAt'
 const minSelfHeals = 5
 
 /** Reduces a commit or digest to seven characters. */
@@ -98,4 +99,21 @@ export function findRemediatedFailure(release: unknown): unknown {
 export function getDeployedChartVersion(release: unknown): string {
   const isDeployed = (entry: unknown): boolean => !/^(failed|pending|uninstall)/.test(textAt(entry, 'status'))
   return textAt(listAt(release, 'status', 'history').find(isDeployed), 'chartVersion')
+}
+
+/** Describes a request that the controller has not handled yet. Null if there is none. */
+export function describePendingRequest(object: unknown): string | null {
+  const annotations = at(object, 'metadata', 'annotations')
+  if (textAt(object, 'kind') === 'Application') {
+    // Argo CD removes the annotation after the refresh.
+    if (textAt(annotations, 'argocd.argoproj.io/refresh') !== '')
+      return 'Refresh pending: waiting for Argo CD.'
+    const hasStarted = /^(Running|Terminating)$/.test(textAt(object, 'status', 'operationState', 'phase'))
+    return isSyncRunning(object) && !hasStarted ? 'Sync pending: waiting for Argo CD.' : null
+  }
+  const token = textAt(annotations, requestedAtKey)
+  if (token === '' || token === textAt(object, 'status', 'lastHandledReconcileAt')) return null
+  return token === textAt(annotations, 'reconcile.fluxcd.io/resetAt')
+    ? 'Retry pending: waiting for Flux.'
+    : 'Reconcile pending: waiting for Flux.'
 }

@@ -1,9 +1,9 @@
 /** Health for every view: `healthOf` for objects and `rowHealthOf` for Table rows. The two must agree. */
 import { at, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
-import { generalHealth } from './healthGeneral.ts'
+import { generalHealth, waitingForStatus } from './healthGeneral.ts'
 import { polarityOf } from './healthKeywords.ts'
 import { findHealthOverride } from './healthOverrides.ts'
-import { health, withDetails } from './healthRules.ts'
+import { health, noStatusHealth, withDetails } from './healthRules.ts'
 import { isBuiltInGroup, kindInfo } from './info.ts'
 import type { GroupKind } from './lookup.ts'
 import type { CellGetter, Health, HealthState, KindInfo } from './types.ts'
@@ -17,7 +17,13 @@ export function healthOf(object: KubeObject): Health {
   const deletedAt = at(object, 'metadata', 'deletionTimestamp')
   if (typeof deletedAt === 'string') return withDetails(terminatingHealth, { lastTransitionTime: deletedAt })
   const kind = { group: parseApiVersion(textAt(object, 'apiVersion')).group, kind: textAt(object, 'kind') }
-  return getHealthRule(kind)?.(object) ?? health(null)
+  const result = getHealthRule(kind)?.(object) ?? health(null)
+  return result === waitingForStatus && isSnapshotManifest(object) ? noStatusHealth : result
+}
+
+/** No controller will report on such an object. A snapshot gives it a UID, but no creation time. */
+function isSnapshotManifest({ metadata, status }: KubeObject): boolean {
+  return !status && textAt(metadata, 'uid') !== '' && textAt(metadata, 'creationTimestamp') === ''
 }
 
 function getHealthRule(kind: GroupKind): KindInfo['health'] {

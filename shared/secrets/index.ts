@@ -20,3 +20,4 @@ export {
   replaceSecretData,
   type SecretField,
 } from './secretData.ts'
+export { describeUnknownValues, placeholderAnnotation } from './unknownValues.ts'

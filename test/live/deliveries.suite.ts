@@ -90,7 +90,7 @@ it('reports each failed delivery under its cause', async () => {
     `${responsibleObject.name} ${harm}: ${detail}`,
   ])
   expect(Object.fromEntries(rows)).toEqual({
-    retrying: expect.stringMatching(/^pinned-images atRisk.*failed 12 times/s),
+    retrying: expect.stringMatching(/^pinned-images blocked.*failed 12 times/s),
     mirrored: expect.stringMatching(
       /40 syncs.*image example.com\/app:1.0, but has mirror.example.com\/app:1.0.\nMatching mutations: webhook mirror/s,
     ),
@@ -98,7 +98,7 @@ it('reports each failed delivery under its cause', async () => {
     'backend,frontend,platform': expect.stringMatching(/^pinned-images/),
     'reports,private': expect.stringMatching(/^private.*authentication required/),
     denied: expect.stringMatching(/^pinned-images/),
-    unreachable: expect.stringMatching(/^unreachable atRisk.*authentication required/),
+    unreachable: expect.stringMatching(/^unreachable blocked.*authentication required/),
   })
   expect(problems.find(({ code }) => code === 'churn')?.chain.at(-1)?.name).toBe('image-mirror')
 })

@@ -75,8 +75,10 @@ describe.skipIf(lacksBuildTools)('a repository as a snapshot', () => {
       })
       const { code, stdout, stderr } = await run(folder, `${command} -o json ${complete}`)
       expect(stderr).toContain('assumption: The parts of the snapshot')
-      expect(code).toBe(0)
-      if (command !== 'problems')
+      expect(code).toBe(command === 'problems' ? 3 : 0)
+      if (command === 'problems')
+        expect(JSON.parse(stdout).incomplete).toEqual([expect.stringContaining('no status (HelmRelease)')])
+      else
         expect(JSON.parse(stdout).snapshot.notChecked).toMatchObject([
           { code: 'remote', file: 'release.yaml' },
         ])

@@ -13,7 +13,7 @@ import { formatNameList } from '#shared/admission/model/format.ts'
 import { mapSteps, once } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
-import { kinds } from '#shared/kinds/index.ts'
+import { isBuiltInGroup, kinds } from '#shared/kinds/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { completeChain } from './rules/chains.ts'
 import { listProblems } from './rules/problems.ts'
@@ -78,7 +78,11 @@ export function createProblemsQuery(
 }
 
 function noteAbsentStatuses(candidates: ReadonlySet<GraphResource>): LoadStatus['unreadable'] {
-  const resources = [...candidates].filter(({ symptom }) => symptom?.type === 'noStatus')
+  // Other custom resources, such as policies, are checked by their spec.
+  const resources = [...candidates].filter(
+    ({ symptom, kind, delivery }) =>
+      symptom?.type === 'noStatus' && (delivery !== undefined || isBuiltInGroup(kind.group)),
+  )
   if (resources.length === 0) return []
   const kindNames = formatNameList([...new Set(resources.map(({ kind }) => kind.kind))].sort())
   const message = `Health was not checked for ${pluralize(resources.length, 'object')} with no status (${kindNames}).`

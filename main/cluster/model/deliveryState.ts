@@ -1,9 +1,11 @@
 /** What the diagnosis and the map need to know about a Kustomization, HelmRelease or Application. */
 
+import { withoutCredentials } from '#shared/gitops/index.ts'
 import {
   countSyncRetries,
   deliveryKindOf,
   findRemediatedFailure,
+  getArgoSources,
   isRemoteDelivery,
   listOutOfSync,
   shortenRevision,
@@ -18,6 +20,8 @@ export interface DeliveryState {
   readonly outOfSyncIds: ReadonlySet<string>
   /** What the controller has done about a failure. */
   readonly notes: readonly string[]
+  /** The URL of each source of an Application, without credentials. */
+  readonly repositories: readonly string[]
   readonly targetNamespace: string
   readonly isRemote: boolean
 }
@@ -32,6 +36,9 @@ export function readDeliveryState(object: KubeObject, revision: string): Deliver
       listOutOfSync(object).map(item => `${item.group}/${item.kind}|${item.namespace}/${item.name}`),
     ),
     notes: listNotes(object),
+    repositories: getArgoSources(object).map(source =>
+      truncate(withoutCredentials(textAt(source, 'repoURL')), 200),
+    ),
     targetNamespace:
       textAt(object, 'spec', 'targetNamespace') || textAt(object, 'spec', 'destination', 'namespace'),
     isRemote: isRemoteDelivery(object),

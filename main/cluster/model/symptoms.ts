@@ -1,6 +1,12 @@
 /** Evidence of a failure that is visible in one object. `Diagnosis` combines it with related objects. */
 
-import { finalizersOf, type GroupKind, type Health, isBuiltInGroup } from '#shared/kinds/index.ts'
+import {
+  finalizersOf,
+  type GroupKind,
+  type Health,
+  isBuiltInGroup,
+  noStatusHealth,
+} from '#shared/kinds/index.ts'
 import {
   at,
   fieldsOf,
@@ -80,7 +86,11 @@ export function detectSymptom(
   if ((health.state === 'healthy' && !isNodeLost) || health.state === 'suspended') return null
   // The API server gives these objects a status, and every Pod a phase. Backups and manifests omit them.
   const lacksStatus = isPod ? Object.keys(fieldsOf(object.status)).length === 0 : !object.status
-  if (lacksStatus && health.state !== null && isBuiltInGroup(group))
+  if (
+    lacksStatus &&
+    health.state !== null &&
+    (isBuiltInGroup(group) || health.reason === noStatusHealth.reason)
+  )
     return createSymptom('noStatus', '', '', 0)
   if (isPod) {
     const result = detectPodSymptom(object)

@@ -10,6 +10,7 @@ import {
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { HandlersOf, KindComparison, ObjectDifference } from '#shared/ipc/index.ts'
 import { type ContextId, formatPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
+import { describeUnknownValues } from '#shared/secrets/index.ts'
 import { ComparisonRun } from './run.ts'
 
 type CompareRequest = Parameters<HandlersOf<'compare'>['compare.kind']>[0]
@@ -51,8 +52,10 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
     const { namespaces } = this.#request
     for (const namespace of namespaces.length === 0 ? [''] : namespaces)
       await this.#readNamespace(api, namespace, objects, side)
-    const { snapshotError } = api.session.state.get()
-    if (snapshotError) throw new AppError(snapshotError)
+    const { snapshotError, partialLists } = api.session.state.get()
+    const { group, resource } = this.#request.resource
+    const gap = snapshotError ?? partialLists?.[`${group}/${resource}`]
+    if (gap) throw new AppError(gap)
     return objects
   }
 
@@ -113,6 +116,8 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
     const row = { namespace, name, changes: 0, fields: [] }
     if (before === undefined) return { ...row, state: 'onlyAfter' }
     if (after === undefined) return { ...row, state: 'onlyBefore' }
+    const unknownValues = describeUnknownValues([before, after])
+    if (unknownValues !== null) throw appError('invalid', unknownValues, 'UnknownValues')
     const changes = listChanges(compareObjects(before, after, this.#request.ignore, schema))
     if (changes.length === 0) return null
     const fields = changes.slice(0, maxFields).map(({ path }) => formatPath(path))

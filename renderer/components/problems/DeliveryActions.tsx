@@ -5,6 +5,7 @@ import { Button } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import {
+  describePendingRequest,
   getUnavailableDeliveryOperations,
   healthOf,
   type KindOperation,
@@ -67,7 +68,11 @@ function DeliveryAction({
     <div className="wrapping-row body-text">
       <Button onPress={() => openOperation({ type, context, targets: [target] })}>{labels.get(type)}</Button>
       <span>{`${object.kind} ${target.name}`}</span>
-      {type !== 'unsuspend' && <span className="secondary-text">Remove the cause first.</span>}
+      {type !== 'unsuspend' && (
+        <span className="secondary-text" aria-live="polite">
+          {describePendingRequest(object) ?? 'Remove the cause first.'}
+        </span>
+      )}
     </div>
   )
 }

@@ -3,7 +3,7 @@ import { create } from 'zustand'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { createUnifiedPatch } from '#renderer/components/diff/patch.ts'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
-import { Button, copyText, Menu, Select } from '#renderer/components/ui/index.ts'
+import { Button, copyText, EmptyState, Menu, Select } from '#renderer/components/ui/index.ts'
 import { useSchema } from '#renderer/platform/live/index.ts'
 import {
   compareObjects,
@@ -13,6 +13,7 @@ import {
   listChanges,
 } from '#shared/diff/index.ts'
 import { type ContextId, formatPath, type KubeObject, ownValue } from '#shared/kube/index.ts'
+import { describeUnknownValues } from '#shared/secrets/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ChangeList } from './ChangeList.tsx'
 import styles from './Compare.module.css'
@@ -58,6 +59,8 @@ export function Comparison({
     () => (layout === 'paths' ? buildChangeRows(changes, [before, after]) : []),
     [layout, changes, before, after],
   )
+  const unknownValues = describeUnknownValues([before, after])
+  if (unknownValues !== null) return <EmptyState tone="unknown" title="Not compared" detail={unknownValues} />
   const Diff = layout === 'unified' ? UnifiedDiff : DiffView
   return (
     <section className={styles.view} aria-label="Comparison">

@@ -1,10 +1,34 @@
 import type { ReactNode } from 'react'
 import { Checkbox } from '#renderer/components/ui/index.ts'
-import { getFluxSource } from '#shared/kinds/index.ts'
+import { useCall } from '#renderer/platform/live/index.ts'
+import { type FluxReference, getFluxSource } from '#shared/kinds/index.ts'
+import { guessResourceName, type ObjectRef } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 
-export function ReconcileForm({ object, operation, onChange }: FormProps<'reconcile'>): ReactNode {
-  if (object !== null && getFluxSource(object) === null)
+function toSourceRef({ kind, namespace, name }: FluxReference): ObjectRef {
+  return {
+    resource: { group: 'source.toolkit.fluxcd.io', version: 'v1', resource: guessResourceName(kind) },
+    namespace,
+    name,
+  }
+}
+
+export function ReconcileForm({
+  request: { context },
+  object,
+  operation,
+  onChange,
+}: FormProps<'reconcile'>): ReactNode {
+  const source = getFluxSource(object)
+  const denial = useCall(
+    'operations.denial',
+    source && { context, type: 'reconcile', targets: [toSourceRef(source)] },
+  ).value
+  if (source !== null && denial !== null && !operation.withSource)
+    return (
+      <p className="hint-text">{`Flux uses the revision that it last fetched. You do not have permission to fetch ${source.kind} ${source.namespace}/${source.name}, so a new commit arrives at its next interval.`}</p>
+    )
+  if (object !== null && source === null)
     return <p className="hint-text">Flux fetches the source now, instead of at its next interval.</p>
   return (
     <Checkbox

@@ -81,7 +81,9 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
   )
   const [fieldErrors, setFieldErrors] = useState<Readonly<Record<string, string | null>>>({})
   const fieldError = Object.values(fieldErrors).find(message => message !== null) ?? null
-  const { plan, isPlanning, isHidden, failure } = usePlanning(request, onClose)
+  const { plan, isPlanning, isHidden, failure, clearFailure } = usePlanning(request, onClose)
+  // Only a change to the options helps.
+  const needsChange = failure?.reason === 'SourceUnavailable'
   const permissionError = useCall(
     'operations.denial',
     skipForm ? null : { context: request.context, type: request.type, targets: [...request.targets] },
@@ -90,7 +92,7 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
     if (skipForm) plan(createOperation(request.type, null))
   }, [skipForm, request.type, plan])
   const validationError = fieldError ?? describeMissingInput(operation)
-  const canPlan = validationError === null && !isPlanning
+  const canPlan = validationError === null && !isPlanning && !needsChange
   const submit = () => canPlan && plan(operation)
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || !canPlan) return
@@ -112,8 +114,8 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
         </>
       }
       primary={{
-        text: failure === null ? 'Review' : 'Retry',
-        isDisabled: validationError !== null,
+        text: failure === null || needsChange ? 'Review' : 'Retry',
+        isDisabled: validationError !== null || needsChange,
         isPending: isPlanning,
         keys: 'Mod ↵',
         onPress: submit,
@@ -135,7 +137,10 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
         {!skipForm && (
           <OperationForm
             {...{ request, object, operation }}
-            onChange={setOperation}
+            onChange={next => {
+              setOperation(next)
+              if (needsChange) clearFailure()
+            }}
             onFieldError={(field, message) => setFieldErrors(previous => ({ ...previous, [field]: message }))}
             onSubmit={submit}
           />
@@ -210,7 +215,7 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
     },
     [request, nextSignal],
   )
-  return { plan, isPlanning, isHidden, failure }
+  return { plan, isPlanning, isHidden, failure, clearFailure: () => setFailure(null) }
 }
 
 interface TargetSummaryProps {

@@ -1,7 +1,7 @@
 import { type ComponentProps, type ReactNode, useId } from 'react'
 import { Age, Chip, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { AppLink } from '#renderer/components/view/AppLink.tsx'
-import { isNotInSnapshot } from '#shared/errors/index.ts'
+import { isNotInSnapshot, partialSnapshotReason } from '#shared/errors/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import styles from './Overview.module.css'
 
@@ -79,12 +79,18 @@ interface UnavailableNoticeProps {
 
 /** Explains why a source has no data: it is unreadable, not served or still loading. */
 export function UnavailableNotice({ source, plural }: UnavailableNoticeProps) {
-  const { state, error } = source
+  const { state } = source
   if (state === 'notServed') return <CardNote>{`This cluster does not serve ${plural}.`}</CardNote>
   if (state === 'loading') return <CardNote>{`Loading ${plural}…`}</CardNote>
   if (state !== 'unreadable') return null
-  const text = isNotInSnapshot(error) ? `The snapshot contains no ${plural}.` : `Could not load ${plural}.`
+  const text = isAbsentFromSnapshot(source)
+    ? `The snapshot contains no ${plural}.`
+    : `Could not load ${plural}.`
   return <CardNote tone="unknown">{text}</CardNote>
+}
+
+export function isAbsentFromSnapshot({ error }: OverviewSource): boolean {
+  return isNotInSnapshot(error) || error?.reason === partialSnapshotReason
 }
 
 export function isUnavailable({ state }: OverviewSource): boolean {

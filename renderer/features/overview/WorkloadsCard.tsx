@@ -1,10 +1,9 @@
 import { memo } from 'react'
 import { DataTable } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { KindCounts, Overview } from '#shared/ipc/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
-import { Card, CardLink, isUnavailable, UnavailableNotice } from './Card.tsx'
+import { Card, CardLink, isAbsentFromSnapshot, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
 import { getListUrl, StateCountTag } from './StateCountTag.tsx'
 
@@ -52,7 +51,7 @@ const KindRow = memo(function KindLine({ context, counts }: KindRowProps) {
               </li>
             ))}
           </ul>
-        ) : isNotInSnapshot(source.error) ? (
+        ) : isAbsentFromSnapshot(source) ? (
           <span className="secondary-text">not in snapshot</span>
         ) : isUnavailable(source) || source.state === 'loading' ? (
           <UnavailableNotice source={source} plural={plural} />

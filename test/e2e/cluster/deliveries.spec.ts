@@ -35,6 +35,8 @@ test.afterEach(async ({ cluster }) => {
 test('a developer sees why a delivery fails, and retries it', async ({ page, cluster, openOverview }) => {
   const read = async (name: string) =>
     (await cluster.kubectl(['get', name, '-n', 'shop', '-o', 'yaml'])).stdout
+  const patch = (name: string, body: object) =>
+    cluster.kubectl(['patch', name, '-n', 'shop', '--type=merge', '-p', JSON.stringify(body)])
   const dialog = page.getByRole('dialog')
   await openOverview()
 
@@ -49,6 +51,7 @@ test('a developer sees why a delivery fails, and retries it', async ({ page, clu
     await expect(dialog).toContainText('Forecast incomplete')
     await dialog.getByRole('button', { name: /^(Apply|Retry)/ }).click()
     await expect.poll(() => read('helmrelease/search')).toContain('reconcile.fluxcd.io/resetAt')
+    await expect(row).toContainText('Retry pending')
   })
 
   await test.step('leads from a waiting Kustomization to the one that failed', async () => {
@@ -63,8 +66,6 @@ test('a developer sees why a delivery fails, and retries it', async ({ page, clu
   })
 
   await test.step('marks a Ready Kustomization when its source starts to fail', async () => {
-    const patch = (name: string, body: object) =>
-      cluster.kubectl(['patch', name, '-n', 'shop', '--type=merge', '-p', JSON.stringify(body)])
     const withReady = (status: string) => ({
       observedGeneration: null,
       conditions: [{ type: 'Ready', status }],
@@ -75,6 +76,24 @@ test('a developer sees why a delivery fails, and retries it', async ({ page, clu
     await expect(header).toContainText('Ready')
     await patch('gitrepository/config', { status: withReady('False') })
     await expect(header).toContainText('Source failing')
+  })
+
+  await test.step('says what to do if the source cannot be fetched', async () => {
+    await patch('kustomization/frozen', { spec: { sourceRef: { name: 'gone' } } })
+    await expect(page.getByRole('note', { name: 'Cause' })).toContainText('gone')
+    await page.getByRole('button', { name: 'Reconcile…' }).first().click()
+    const option = dialog.getByText('Fetch the source first', { exact: true })
+    const review = dialog.getByRole('button', { name: /^Review/ })
+    await option.click()
+    await review.click()
+    await expect(dialog).toContainText('Clear “Fetch the source first”')
+    await expect(review).toBeDisabled()
+    await option.click()
+    await expect(review).toBeEnabled()
+    await patch('kustomization/frozen', { spec: { sourceRef: { namespace: 'default' } } })
+    await expect(dialog).toContainText('You do not have permission to fetch GitRepository default/gone')
+    await expect(option).toHaveCount(0)
+    await dialog.getByRole('button', { name: 'Cancel' }).click()
   })
 
   await test.step('offers Sync only while no operation runs', async () => {

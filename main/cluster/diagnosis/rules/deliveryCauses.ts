@@ -17,6 +17,25 @@ const maxCycleMembers = 10
 /** Each object of a long chain is visited once. */
 const chainResults = new WeakMap<RuleContext, Map<GraphResource, Explanation | null>>()
 
+const repositoryErrorPattern =
+  /authentication required|authorization failed|repository not (found|accessible)|failed to list refs|ssh: handshake failed/i
+
+/** The title for an error of Argo CD itself, which can still report the Application as Healthy. */
+export function describeArgoFailure({ kind, name, health, delivery }: GraphResource): string | null {
+  const { state, reason, message = '' } = health
+  if (kind.key !== 'argoproj.io/Application' || state !== 'degraded' || reason === 'Degraded') return null
+  if (reason === 'DeletionError') return `Application ${name} cannot be deleted`
+  const urls = delivery?.repositories ?? []
+  const url = urls[urls.length === 1 ? 0 : Number(/for source (\d+) of/.exec(message)?.[1]) - 1]
+  if (/^(Comparison|InvalidSpec)Error$/.test(reason) && repositoryErrorPattern.test(message))
+    return url
+      ? `Application ${name} cannot read repository ${url}`
+      : `Application ${name} cannot read a repository`
+  return url && /failed to load target state/i.test(message)
+    ? `Application ${name} cannot load manifests from ${url}`
+    : `Application ${name} cannot sync: ${reason}`
+}
+
 export function usesSource({ links }: GraphResource): boolean {
   return links[0]?.relation === 'uses source'
 }

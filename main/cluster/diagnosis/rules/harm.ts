@@ -24,6 +24,16 @@ export function carriesTraffic({ kind }: GraphResource): boolean {
   return kind.key === '/Service' || isRoute(kind)
 }
 
+/** Whether a delivery that has this cause cannot deploy. Argo CD's Degraded describes what it has deployed. */
+export function isBlockedDelivery({ delivery, health, symptom }: GraphResource, cause: Cause): boolean {
+  return (
+    delivery !== undefined &&
+    symptom === null &&
+    cause.state === 'degraded' &&
+    !/^(Degraded|Progressing)$/.test(health.reason)
+  )
+}
+
 /** Whether an object that has this cause does not run, or gets no traffic. */
 export function isDown(resource: GraphResource, cause: Cause, context: RuleContext): boolean {
   const { kind, health, symptom, pod } = resource

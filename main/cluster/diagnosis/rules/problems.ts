@@ -4,7 +4,7 @@ import type { ClusterProblem, ClusterProblems } from '#shared/ipc/index.ts'
 import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
 import { type Explanation, idOfObject, severityOf } from './causes.ts'
 import type { Diagnosis } from './diagnosis.ts'
-import { carriesTraffic, type Harm, harmOfOutage, harmOrder, isDown } from './harm.ts'
+import { carriesTraffic, type Harm, harmOfOutage, harmOrder, isBlockedDelivery, isDown } from './harm.ts'
 import { effectOrder, type Outage } from './rootCauses.ts'
 
 interface CauseGroup extends Outage {
@@ -96,7 +96,9 @@ function addToGroup(
   if (diagnosis.isPrediction) return
   const variant = group.variants.get(cause.title)
   if (variant === undefined || isEarlier(cause, variant)) group.variants.set(cause.title, cause)
-  if (group.harm === 'blocked' || !isDown(resource, cause, diagnosis)) return
+  // An outage stays Down, even if it also fails a delivery.
+  if (group.harm === 'atRisk' && isBlockedDelivery(resource, cause)) group.harm = 'blocked'
+  if (group.effect === 'blocked' || !isDown(resource, cause, diagnosis)) return
   group.harm = 'down'
   group.losesTraffic ||= carriesTraffic(resource) && cause.state === 'degraded'
 }

@@ -5,6 +5,7 @@ import { healthLabel } from '#shared/kinds/index.ts'
 import { listAt, numberAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { createExplanation, type Explanation, explainMissing, minuteMs, type RuleContext } from './causes.ts'
+import { describeArgoFailure } from './deliveryCauses.ts'
 import { explainNode } from './nodeCauses.ts'
 
 const stuckProgressMs = 15 * minuteMs
@@ -17,7 +18,9 @@ export function explainStatus(
   const { now } = context
   const { health, kind } = resource
   const { state, reason, message, since } = health
-  const title = `${kind.kind} ${resource.name} is ${state === 'unknown' ? 'in an unknown state' : state}: ${reason || `${healthLabel(health)} ready`}`
+  const title =
+    describeArgoFailure(resource) ??
+    `${kind.kind} ${resource.name} is ${state === 'unknown' ? 'in an unknown state' : state}: ${reason || `${healthLabel(health)} ready`}`
   if (state === 'degraded') {
     if (kind === nodeKind) return explainNode(resource, context)
     // Ignore a workload that is still starting. A stuck Pod is reported separately.

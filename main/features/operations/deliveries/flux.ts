@@ -4,11 +4,11 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { createOrderedExecutor } from '#main/features/writes/runs/execute.ts'
 import type { PlannedRequest, PlanRequest } from '#main/features/writes/types.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
-import { deliveryKindOf, isDeliverySuspended } from '#shared/kinds/index.ts'
+import { deliveryKindOf, isDeliverySuspended, requestedAtKey } from '#shared/kinds/index.ts'
 import { at, hasCondition, refKey, textAt } from '#shared/kube/index.ts'
 import { consequenceIfAny, createConsequence, type Planner, planForTargets } from '../requests.ts'
 import { assertOperationSupported, type OperationContext, operationError, type Target } from '../targets.ts'
-import { readSources, requestedAtKey, waitForFetch } from './fluxSources.ts'
+import { readSources, waitForFetch } from './fluxSources.ts'
 import { guardedPatch, withoutUndo } from './guardedPatch.ts'
 
 export const planReconcile: Planner<'reconcile' | 'retry'> = async (ctx, targets, operation) => {

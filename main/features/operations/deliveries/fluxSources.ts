@@ -3,11 +3,10 @@
 import type { WaitUntilReady } from '#main/features/writes/runs/execute.ts'
 import { pause } from '#shared/async/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
-import { kindInfo, referencesOf } from '#shared/kinds/index.ts'
+import { kindInfo, referencesOf, requestedAtKey } from '#shared/kinds/index.ts'
 import { findCondition, textAt, toRef } from '#shared/kube/index.ts'
 import { type OperationContext, operationError, readTarget, type Target } from '../targets.ts'
 
-export const requestedAtKey = 'reconcile.fluxcd.io/requestedAt'
 /** Twice the default timeout of a source. */
 const fetchTimeoutMs = 120_000
 const pollMs = 1000
@@ -20,13 +19,15 @@ export async function readSources(ctx: OperationContext, { object }: Target): Pr
     const fail = (reason: string): never => {
       throw operationError(
         'SourceUnavailable',
-        `Cannot fetch ${kind.kind} ${namespace}/${name}. ${reason} Reconcile without the source instead.`,
+        `Cannot fetch ${kind.kind} ${namespace}/${name}. ${reason} Clear “Fetch the source first” to use the last fetched revision.`,
       )
     }
     if (!kindInfo(kind).operations?.includes('reconcile')) fail('Flux does not fetch this kind on request.')
     const info = ctx.api.findKind(kind.group, kind.kind) ?? fail('The API server does not serve this kind.')
     const source = await readTarget({ ...ctx, info }, toRef(info, namespace, name)).catch((error: unknown) =>
-      isAppError(error) && !isCanceled(error) ? fail(error.message) : Promise.reject(error),
+      isAppError(error) && !isCanceled(error)
+        ? fail(error.body.status === 403 ? 'You do not have permission to read it.' : error.message)
+        : Promise.reject(error),
     )
     if (textAt(source.object, 'spec', 'type') !== 'oci') sources.push(source)
   }

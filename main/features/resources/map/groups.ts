@@ -90,6 +90,7 @@ export class Grouping {
       (oldGroup ?? newGroup)
     )
       this.#sorted = null
+    if ((resource ?? previous)?.delivery && !hasSameTargets(previous, resource)) this.#sorted = null
     if (oldGroup !== undefined && oldGroup.id !== newGroup?.id) {
       this.#groupByMember.delete(id)
       oldGroup.members.delete(id)
@@ -109,6 +110,14 @@ export class Grouping {
 
 function hasSameLabels(a: GraphResource | undefined, b: GraphResource | undefined): boolean {
   return isEqual(a?.labels, b?.labels) && isEqual(a?.podLabels, b?.podLabels)
+}
+
+function hasSameTargets(a: GraphResource | undefined, b: GraphResource | undefined): boolean {
+  return (
+    a?.delivery?.targetNamespace === b?.delivery?.targetNamespace &&
+    a?.delivery?.isRemote === b?.delivery?.isRemote &&
+    isEqual(a?.links, b?.links)
+  )
 }
 
 export function getNamespaceGroup({ namespace }: GraphResource): GroupIdentity {

@@ -29,20 +29,35 @@ export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Gro
  * Finds the Helm, Flux or Argo CD release for a group that was identified only by labels or a Helm hook.
  * Hooks and PVCs have the release's labels, but no other reference to it.
  */
-function findRelease({ application }: Group, groups: ReadonlyMap<string, Group>): Group | undefined {
+function findRelease(part: Group, groups: ReadonlyMap<string, Group>): Group | undefined {
+  const { application } = part
   if (application?.source !== 'Labels' && application?.source !== 'Helm hook') return undefined
   const { source, namespace } = application
   // Helm does not record the release on a hook, but charts start a hook's name with the release name.
   const segments = source === 'Helm hook' ? application.name.split('-') : [application.name]
   for (; segments.length > 0; segments.pop()) {
     const name = segments.join('-')
+    const argoGroup = groups.get(applicationGroupId({ source: 'Argo CD', name, namespace: '' }))
     const release =
       groups.get(applicationGroupId({ source: 'Flux HelmRelease', name, namespace })) ??
-      groups.get(applicationGroupId({ source: 'Argo CD', name, namespace: '' })) ??
+      (argoGroup && isDeployedBy(part, argoGroup) ? argoGroup : undefined) ??
       groups.get(applicationGroupId({ source: 'Helm release', name, namespace }))
     if (release !== undefined) return release
   }
   return undefined
+}
+
+/** An Argo CD group spans namespaces, so an equal name is not enough. */
+function isDeployedBy({ application, namespace, members }: Group, argoGroup: Group): boolean {
+  const namesRelease =
+    application?.source === 'Helm hook' ||
+    [...members.values()].some(({ labels }) => labels['app.kubernetes.io/instance'] === application?.name)
+  return [...argoGroup.members.values()].some(resource => {
+    const { delivery, links } = resource
+    if (delivery === undefined) return resource.namespace === namespace
+    if (links.some(({ id }) => members.has(id))) return true
+    return namesRelease && !delivery.isRemote && delivery.targetNamespace === namespace
+  })
 }
 
 /**

@@ -13,8 +13,15 @@ import {
 import type { BuiltInKinds } from '#main/offline/simulator/catalog/builtInKinds.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { PartialLists, SnapshotProblem, SnapshotRepository } from '#shared/ipc/index.ts'
-import { guessResourceName, parseApiVersion, textAt, toManifestRef } from '#shared/kube/index.ts'
+import {
+  guessResourceName,
+  type KubeObject,
+  parseApiVersion,
+  textAt,
+  toManifestRef,
+} from '#shared/kube/index.ts'
 import { type FilePosition, formatResultObject, type ResultObject } from '#shared/printing/results.ts'
+import { placeholderAnnotation } from '#shared/secrets/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { partialListError } from '../reading/bundles.ts'
 import type { ObjectCollector } from '../reading/objectCollector.ts'
@@ -44,6 +51,11 @@ function toProblem({ object, reason, position }: NotChecked): SnapshotProblem {
   return position
     ? { file: resolve(position.file), line: position.line, message }
     : { file: object.name, message }
+}
+
+function markPlaceholders(secret: KubeObject): KubeObject {
+  const annotations = { ...secret.metadata.annotations, [placeholderAnnotation]: 'true' }
+  return { ...secret, metadata: { ...secret.metadata, annotations } }
 }
 
 export function addRenderings(
@@ -77,7 +89,12 @@ export function addRenderings(
         isPolicy(object),
       )
     if (unknown?.scope !== 'object') {
-      collector.addDocument(object, { file: deployer.id, line: 0, hint: null, layout: null })
+      collector.addDocument(unknown ? markPlaceholders(object) : object, {
+        file: deployer.id,
+        line: 0,
+        hint: null,
+        layout: null,
+      })
       continue
     }
     const { group } = parseApiVersion(object.apiVersion)

@@ -1,5 +1,5 @@
 import type { BuiltInKinds, KnownKind } from '#main/offline/simulator/catalog/builtInKinds.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
+import { type AppErrorBody, partialSnapshotReason } from '#shared/errors/index.ts'
 import type { PartialLists } from '#shared/ipc/index.ts'
 import { type Fields, stringOf, textAt } from '#shared/kube/index.ts'
 import { type LayoutFile, parseLayoutPath, toPosixPath } from './layouts.ts'
@@ -87,5 +87,5 @@ function keyOf({ group, resource }: KnownKind): string {
 }
 
 export function partialListError(message: string): AppErrorBody {
-  return { kind: 'invalid', reason: 'PartialSnapshot', message }
+  return { kind: 'invalid', reason: partialSnapshotReason, message }
 }
