@@ -82,7 +82,7 @@ test('a developer sees why a delivery fails, and retries it', async ({ page, clu
     await patch('kustomization/frozen', { spec: { sourceRef: { name: 'gone' } } })
     await expect(page.getByRole('note', { name: 'Cause' })).toContainText('gone')
     await page.getByRole('button', { name: 'Reconcile…' }).first().click()
-    const option = dialog.getByText('Fetch the source first', { exact: true })
+    const option = dialog.getByText(/^Fetch the source first/)
     const review = dialog.getByRole('button', { name: /^Review/ })
     await option.click()
     await review.click()
