@@ -44,5 +44,23 @@ it.skipIf(lacksBuildTools)(
       signal,
     )
     expect(secrets).toMatchObject({ counts: { same: 0, different: 0 }, error: { reason: 'UnknownValues' } })
+
+    for (const secret of [
+      encryptedSecret(),
+      { ...encryptedSecret(), sops: undefined, data: { password: btoa('{}') } },
+    ]) {
+      const request = {
+        context: before,
+        path: write({ 'secret.yaml': secret }),
+        namespace: '',
+        rules: { ...ignore, paths: {} },
+      }
+      const report = await waitForSettled(
+        notify => engine.handlers['compare.drift'](request, notify),
+        ({ phase }) => phase === 'done' || phase === 'failed',
+        signal,
+      )
+      expect(report).toMatchObject({ counts: { same: 0, different: 0 }, rows: [{ kind: 'Secret' }] })
+    }
   },
 )
