@@ -1,4 +1,3 @@
-import { setFlagsFromString } from 'node:v8'
 import { type Command, Option } from 'commander'
 import type { Engine } from '#main/engine/engine.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
@@ -7,6 +6,7 @@ import { JsonPathError } from '#shared/printing/jsonPath.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
 import { appendCommaSeparated, appendValue, contextsOption } from './flags.ts'
 import { findKinds } from './kinds.ts'
+import { keepYoungGenerationSmall } from './memory.ts'
 import { getResponseFormat, outputFormats, parseOutput, parsePath } from './output.ts'
 import { chooseContexts } from './ready.ts'
 import { RowPrinter } from './rowPrinter.ts'
@@ -119,8 +119,7 @@ async function printOnce(
   options: GetOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  // Pages are discarded immediately, but V8 would still grow its young generation by more than 100 MiB.
-  if (getResponseFormat(options.output) === 'table') setFlagsFromString('--semi-space-growth-factor=1')
+  if (getResponseFormat(options.output) === 'table') keepYoungGenerationSmall()
   const snapshotError = targets[0]?.api.session.state.get().snapshotError
   const results = await mapConcurrent(targets, maxParallelReads, target =>
     readRows(target, options, signal).catch((error: unknown) => {

@@ -6,6 +6,7 @@ import { type ContextEntry, chooseClusterReason } from '#shared/ipc/index.ts'
 import { startEngine } from './engine.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
 import type { GlobalOptions } from './flags.ts'
+import { keepYoungGenerationSmall } from './memory.ts'
 import { printProgressLine, startProgress } from './progress.ts'
 import { chooseContexts, waitUntilReady } from './ready.ts'
 import { addSnapshot, formatSnapshotProblems } from './snapshot.ts'
@@ -103,7 +104,10 @@ export async function openEntry(engine: Engine, entry: ContextEntry): Promise<Ap
   const unsubscribe = engine.snapshots.list.subscribe(snapshots => {
     const status = snapshots.find(({ context }) => context === entry.id)?.status
     if (status?.phase !== 'loading') progress.end()
-    else if (status.builds) progress.update(status.builds.done, status.builds.total)
+    else if (status.builds) {
+      keepYoungGenerationSmall()
+      progress.update(status.builds.done, status.builds.total)
+    }
   })
   try {
     const api = await engine.contexts.open(entry.id)

@@ -16,7 +16,7 @@ import { withFolder } from './product.ts'
 const policyFile = join(import.meta.dirname, '../cases/gitops/cluster/policy.yaml')
 const filesPerApplication = 10
 
-function createApplication(name: string, tag: string): RepositoryFiles {
+function createApplication(name: string, tag: string, hasPatch: boolean): RepositoryFiles {
   const metadata = { name }
   const resources = {
     'namespace.yaml': {
@@ -52,27 +52,29 @@ function createApplication(name: string, tag: string): RepositoryFiles {
     [`apps/${name}/prod/kustomization.yaml`]: {
       resources: ['../base'],
       namespace: name,
-      patches: [{ path: 'patch.yaml' }],
+      patches: hasPatch ? [{ path: 'patch.yaml' }] : [],
       images: [{ name: 'example.com/web', newTag: tag }],
     },
     [`clusters/prod/${name}.yaml`]: fluxKustomization(name, { path: `./apps/${name}/prod` }),
   }
 }
 
-async function benchSize(home: string, fileCount: number): Promise<void> {
+/** A strategic merge patch makes kustomize load its schemas, which is most of its time. */
+async function benchSize(home: string, fileCount: number, hasPatch: boolean): Promise<void> {
+  const id = `repository.${fileCount}${hasPatch ? '' : '.noPatch'}`
   const names = Array.from({ length: fileCount / filesPerApplication }, (_, index) => `app-${index}`)
   for (const side of ['base', 'head']) {
     writeFiles(join(home, side), { 'clusters/prod/policy.yaml': readFileSync(policyFile, 'utf8') })
-    for (const name of names) writeFiles(join(home, side), createApplication(name, 'v1'))
+    for (const name of names) writeFiles(join(home, side), createApplication(name, 'v1', hasPatch))
   }
   writeFiles(join(home, 'head'), {
-    ...createApplication('app-0', 'latest'),
-    ...createApplication('app-1', 'v2'),
+    ...createApplication('app-0', 'latest', hasPatch),
+    ...createApplication('app-1', 'v2', hasPatch),
   })
   const startedAt = performance.now()
   for (const name of names) execFileSync('kustomize', ['build', join(home, 'head/apps', name, 'prod')])
   const kustomizeSeconds = (performance.now() - startedAt) / 1000
-  report(`repository.${fileCount}.kustomize`, kustomizeSeconds, 's')
+  report(`${id}.kustomize`, kustomizeSeconds, 's')
   const commands = {
     plan: ['plan', '-R', '-f', 'head', '--base', 'base'],
     trace: ['trace', '-R', '-f', 'head', '--assume-complete', '--snapshot', policyFile],
@@ -84,11 +86,12 @@ async function benchSize(home: string, fileCount: number): Promise<void> {
     const seconds = (performance.now() - commandStartedAt) / 1000
     if (!output.includes('pin the image'))
       throw new Error(`${name} missed the violation: ${output.slice(-1000)}`)
-    report(`repository.${fileCount}.${name}`, seconds, 's', (2 * kustomizeSeconds + 2).toFixed(1))
-    report(`repository.${fileCount}.${name}.memory`, peakMb, 'MB', '600')
+    report(`${id}.${name}`, seconds, 's', (2 * kustomizeSeconds + 2).toFixed(1))
+    report(`${id}.${name}.memory`, peakMb, 'MB', '600')
   }
 }
 
 export async function benchRepositories(): Promise<void> {
-  for (const fileCount of [1000, 10_000]) await withFolder(({ path }) => benchSize(path, fileCount))
+  for (const fileCount of [1000, 10_000])
+    for (const hasPatch of [false, true]) await withFolder(({ path }) => benchSize(path, fileCount, hasPatch))
 }

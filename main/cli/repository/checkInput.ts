@@ -30,6 +30,7 @@ import {
   readInputFiles,
 } from '../input.ts'
 import { LoadRestrictionError } from '../kustomize.ts'
+import { keepYoungGenerationSmall } from '../memory.ts'
 import { defaultNamespace } from '../namespace.ts'
 import { startProgress } from '../progress.ts'
 import type { OpenedSource } from '../session.ts'
@@ -89,6 +90,7 @@ export function openRepositories(...args: Parameters<typeof Repository.open>): r
 export async function withBuildProgress<T>(
   render: (onProgress: NonNullable<RenderOptions['onProgress']>) => Promise<T>,
 ): Promise<T> {
+  keepYoungGenerationSmall()
   const progress = startProgress('Building', 0)
   return render(progress.update).finally(progress.end)
 }

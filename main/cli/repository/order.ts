@@ -1,4 +1,4 @@
-import { getInstallRank } from '#main/features/writes/text/order.ts'
+import { getInstallRank, isInstalledLast } from '#main/features/writes/text/order.ts'
 import type { RenderedObject } from '#main/offline/repository/index.ts'
 import { constraintGroup } from '#shared/kinds/index.ts'
 import { at, type KubeObject, textAt } from '#shared/kube/index.ts'
@@ -22,7 +22,14 @@ export function sortForChecks(objects: readonly RenderedObject[]): readonly Rend
       ruleKinds.test(kind) || apiVersion.includes('kyverno.io/') || apiVersion.startsWith(constraintGroup)
     return isRule ? -1 : getInstallRank(object)
   }
-  return [...Map.groupBy(objects, ({ object }) => rankOf(object))]
-    .sort(([a], [b]) => a - b)
-    .flatMap(([, group]) => group)
+  const ranked = objects.map(item => {
+    const rank = rankOf(item.object)
+    const { namespace = '' } = item.object.metadata
+    // The objects of one namespace share the data that their checks load, so they stay together.
+    const stage = rank < 0 ? rank : Number(isInstalledLast(item.object))
+    return { item, stage, namespace, rank }
+  })
+  return ranked
+    .sort((a, b) => a.stage - b.stage || a.namespace.localeCompare(b.namespace) || a.rank - b.rank)
+    .map(({ item }) => item)
 }

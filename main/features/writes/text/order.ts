@@ -22,10 +22,12 @@ const installOrder = [
 const installLastPattern =
   /^(?:(?:Validating|Mutating)(?:WebhookConfiguration|AdmissionPolicyBinding)|APIService)$/
 
+export const isInstalledLast = ({ kind }: Pick<KubeObject, 'kind'>): boolean => installLastPattern.test(kind)
+
 /** Objects with a lower rank are applied first. */
 export function getInstallRank({ kind }: KubeObject): number {
   if (installOrder.includes(kind)) return installOrder.indexOf(kind)
-  return installLastPattern.test(kind) ? installOrder.length + 1 : installOrder.length
+  return isInstalledLast({ kind }) ? installOrder.length + 1 : installOrder.length
 }
 
 /** The key that dependents use to refer to an object. */
