@@ -241,8 +241,8 @@ describe('manifest input', () => {
   })
 
   it.each([
-    ['diff -f overlay', 'kubectl kustomize overlay', ''],
-    ['diff -f chart', 'helm template chart', ''],
+    ['apply --yes -f overlay', 'kubectl kustomize overlay', ''],
+    ['apply --yes -f chart', 'helm template chart', ''],
     ['diff -k overlay -f a.yaml', 'cannot be combined', ''],
     [
       'audit -f policy.yaml -f -',
