@@ -1,9 +1,8 @@
 /** Serves the base of a pull request as the cluster, together with the user's snapshot. */
 
-import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { keyOf } from '#main/offline/repository/index.ts'
-import { withTempFolder } from '#main/platform/files/tempFolder.ts'
+import { withTempFolder, writeTempFile } from '#main/platform/files/tempFolder.ts'
 import { isAppError, notInSnapshotReason } from '#shared/errors/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { listAll } from '../repository/access.ts'
@@ -44,7 +43,7 @@ export async function withOfflineCluster<T>(
   const assumed = listAssumedObjects(known, defined.union(new Set(others.map(keyOf))))
   return withTempFolder(async folder => {
     const file = join(folder, 'base.json')
-    writeFileSync(
+    writeTempFile(
       file,
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...withRunningPods(known), ...assumed] }),
     )

@@ -1,8 +1,8 @@
 /** Runs kustomize and helm on a private copy of the files that a build needs, never in the repository. */
 
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { withTempFolder } from '#main/platform/files/tempFolder.ts'
+import { withTempFolder, writeTempFile } from '#main/platform/files/tempFolder.ts'
 import { findProgram, runProgram } from '#main/platform/programs/run.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { truncate } from '#shared/text/index.ts'
@@ -113,7 +113,7 @@ function writeCopy(root: string, files: BuildFiles): void {
       if (!created.has(dirname(target))) mkdirSync(dirname(target), { recursive: true })
       created.add(dirname(target))
       // Where names ignore case, one file must not replace another that was already checked.
-      writeFileSync(target, typeof file === 'string' ? file : file.bytes, { flag: 'wx' })
+      writeTempFile(target, typeof file === 'string' ? file : file.bytes)
     }
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException

@@ -123,7 +123,7 @@ function collectChart(
     if (local === undefined)
       throw new BuildError(
         'remote',
-        `The chart’s objects were not checked, because its dependency ${name} is not in the repository. Run \`helm dependency build\` first.`,
+        `The chart’s objects were not checked, because its dependency ${name} is not in the repository. Download it into the chart’s charts folder first.`,
       )
     const path = resolveReference(folder, local)
     collectChart(build, tree, [tree.find(path)?.path ?? path, ...chain], subchart, files)

@@ -55,5 +55,6 @@ it('is the only code that saves files', () => {
     'features/writes/history/writeHistory.ts', // Appends lines.
     'platform/diagnostics/rotation.ts', // Appends lines.
     'platform/files/saveFile.ts',
+    'platform/files/tempFolder.ts', // Copies in a temporary folder.
   ])
 })

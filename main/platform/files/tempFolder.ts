@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -27,4 +27,9 @@ export async function withTempFolder<T>(
     await rm(folder, { recursive: true, force: true, maxRetries: 3 })
     activeFolders.delete(folder)
   }
+}
+
+/** For a file in a folder of `withTempFolder`, which need not survive a crash. Fails if the file exists. */
+export function writeTempFile(path: string, content: string | Uint8Array): void {
+  writeFileSync(path, content, { flag: 'wx' })
 }
