@@ -176,8 +176,37 @@ describe.skipIf(lacksBuildTools)('plan --base without a cluster', () => {
     'chart/templates/a.yaml': configMap('a'),
   }
   const sources = [{ chart: 'a', helm: { valueFiles: ['$git/apps/values.yaml'] } }, { ref: 'git' }]
+  const local = (spec = {}) => ({
+    'release.yaml': {
+      ...release(),
+      spec: {
+        chart: { spec: { chart: 'chart', sourceRef: { kind: 'GitRepository', name: 'flux-system' } } },
+        ...spec,
+      },
+    },
+  })
+  const automated = (prune: boolean) => ({
+    'argo/a.yaml': argoApplication('a', { path: 'apps' }, { syncPolicy: { automated: { prune } } }),
+  })
   const flux = (spec = {}) => ({ 'clusters/a/apps.yaml': fluxKustomization('apps', spec) })
   it.each<[string, RepositoryFiles, RepositoryFiles, number, string]>([
+    [
+      'a reinstalled release',
+      { ...chart, ...local() },
+      local({ storageNamespace: 'other' }),
+      3,
+      'Flux uninstalls',
+    ],
+    [
+      'a chart without a new version',
+      { ...chart, ...local() },
+      { 'chart/templates/a.yaml': configMap('b') },
+      3,
+      'keeps the old chart',
+    ],
+    ['a chart’s crds folder', chart, { 'chart/crds/a.yaml': configMap('b') }, 3, 'does not upgrade CRDs'],
+    ['pruning that is turned on', automated(false), automated(true), 3, 'cannot be previewed'],
+    ['JSON that Argo CD rejects', automated(false), { 'apps/list.json': '[1]' }, 1, 'one object in each'],
     [
       'a pruned Namespace that is still used',
       { ...flux(), 'apps/ns.yaml': { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } } },

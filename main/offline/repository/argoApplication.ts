@@ -8,16 +8,18 @@ import {
   at,
   type Fields,
   fieldsOf,
+  isMapping,
   type KubeObject,
   listOf,
   omitUndefined,
   stringOf,
   stringsOf,
   textAt,
+  tryParseJson,
 } from '#shared/kube/index.ts'
 import type { Build } from './build.ts'
 import { type DeliveryContext, getDefaultNamespace } from './delivery.ts'
-import { joinPath, resolveReference, type SourceFile, walk } from './fileTree.ts'
+import { joinPath, resolveReference, type SourceFile, textOf, walk } from './fileTree.ts'
 import { isChart, renderChart } from './helm.ts'
 import { remoteChartMessage } from './helmRelease.ts'
 import { buildKustomization, mergeImages } from './kustomize.ts'
@@ -240,7 +242,13 @@ function readDirectory(
     if (!/\.(?:ya?ml|json|jsonnet)$/.test(name) || exclude.matches(name) || !include.matches(name)) return []
     const file = build.read(tree, path)
     if (name.endsWith('.jsonnet')) throw unsupported(build, 'Gatehouse does not evaluate Jsonnet')
-    return file.bytes.includes('+argocd:skip-file-rendering') ? [] : (readFileObjects(file) ?? [])
+    if (file.bytes.includes('+argocd:skip-file-rendering')) return []
+    if (name.endsWith('.json') && !isMapping(tryParseJson(textOf(file))))
+      throw new BuildError('buildFailed', 'Argo CD requires one object in each JSON file.', {
+        file: file.displayPath,
+        line: 1,
+      })
+    return readFileObjects(file) ?? []
   })
 }
 

@@ -1,6 +1,7 @@
 import type { BuildTools } from './buildTools.ts'
 import type { FileTree, SourceFile } from './fileTree.ts'
 import type { BuildError } from './omissions.ts'
+import type { ChartSummary } from './types.ts'
 
 /** Records what one deployer's build reads and leaves out, also if the build then fails. */
 export class Build {
@@ -13,6 +14,7 @@ export class Build {
   readonly assumptions: string[] = []
   /** The build may use files that the reader cannot identify. */
   hasUnknownFiles = false
+  chart: ChartSummary | undefined
   /** The build may use the files whose paths start with one of these. */
   pathPrefixes: readonly string[] = []
   /** The files whose objects were all built, and that cannot affect what was left out. */

@@ -3,6 +3,7 @@
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { deploysObjects, getArgoSources, getFluxSource } from '#shared/kinds/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
+import { explainUncertainUpgrade } from './helmUpgrades.ts'
 import { deletesObjects, getApplyMode, isKept } from './lifecycle.ts'
 import { keyOf } from './objects.ts'
 import {
@@ -74,12 +75,21 @@ export function compareRenderings(base: Rendering, head: Rendering): RenderingCh
     omissions: [
       ...omissions.omissions,
       ...removedOmissions,
+      ...findUncertainUpgrades(base, head),
       ...findRiskyMoves(changed, removals),
       ...findUnknownPruning(base, removed, removals),
     ],
     existingOmissions: omissions.existingOmissions,
     missingReferences: [...findNewMissingReferences(base, head), ...findDeletedContainers(deleted, head)],
   }
+}
+
+function findUncertainUpgrades(base: Rendering, head: Rendering): readonly Omission[] {
+  const earlier = new Map(base.deployers.map(deployer => [deployer.id, deployer]))
+  return head.deployers.flatMap(deployer => {
+    const message = explainUncertainUpgrade(earlier.get(deployer.id) ?? deployer, deployer)
+    return message === undefined ? [] : createUnknown(deployer, message)
+  })
 }
 
 /** The old Kustomization or release deletes an object unless the new one happens to take it over first. */

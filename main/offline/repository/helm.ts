@@ -4,7 +4,7 @@ import type { Build } from './build.ts'
 import { copyFolder } from './buildTools.ts'
 import { type FileTree, joinPath, resolveReference, type SourceFile, textOf, walk } from './fileTree.ts'
 import { repositoryLimits } from './limits.ts'
-import { parseOutput, readSettings, splitDocuments, toBuiltObject } from './objects.ts'
+import { digestOf, parseOutput, readSettings, splitDocuments, toBuiltObject } from './objects.ts'
 import { BuildError } from './omissions.ts'
 import type { BuiltObject } from './types.ts'
 
@@ -39,6 +39,14 @@ export async function renderChart(build: Build, request: ChartRequest): Promise<
   try {
     const chart = collectChart(build, tree, [folder], 'chart', files)
     if (chart.type === 'library') return []
+    const digestFiles = (pattern: RegExp): string =>
+      digestOf([...build.files].filter(({ path }) => pattern.test(path)).map(({ digest }) => digest))
+    build.chart = {
+      name: textAt(chart, 'name'),
+      version: String(chart.version),
+      digest: digestFiles(/(?<!\.md)$/),
+      crdsDigest: digestFiles(/(?:^|(?<!templates)\/)crds\//),
+    }
     if (request.replacesDefaults) files.delete('chart/values.yaml')
     const isValidated = [...files].every(([path, file]) => hasOnlyLocalSchemas(path, file))
     if (!isValidated)

@@ -66,7 +66,7 @@ export async function renderHelmRelease(
 }
 
 /** Helm allows 53 characters, so helm-controller shortens longer names. */
-function getReleaseName({ spec, metadata }: KubeObject): string {
+export function getReleaseName({ spec, metadata }: KubeObject): string {
   const name =
     textAt(spec, 'releaseName') || [textAt(spec, 'targetNamespace'), metadata.name].filter(Boolean).join('-')
   return name.length <= 53 ? name : `${name.slice(0, 40)}-${hash('sha256', name).slice(0, 12)}`

@@ -49,7 +49,9 @@ export function isKept(item: RenderedObject, event: 'prune' | 'delete'): boolean
     return isKeptByHelm || item.isChartCrd === true || getHook(object) !== ''
   return event === 'prune'
     ? getSyncOptions(object).includes('Prune=false')
-    : isKeptByHelm || getSyncOptions(object).includes('Delete=false')
+    : isKeptByHelm ||
+        object.kind === 'CustomResourceDefinition' ||
+        getSyncOptions(object).includes('Delete=false')
 }
 
 /** Whether deleting a delivery deletes its objects. */

@@ -271,6 +271,7 @@ export class Renderer implements KnownObjects {
       entry: folder,
       destination: '',
       prunes: type === 'chart',
+      chart: build.chart,
     }
     return { deployer, build, objects, locate: () => undefined, chain: [] }
   }
@@ -308,7 +309,7 @@ export class Renderer implements KnownObjects {
         ? built
         : built.map(item => (isAffected(item) ? { ...item, unknown } : item))
     })
-    const deployer = createDeployer(object, parent?.deployer ?? null)
+    const deployer = { ...createDeployer(object, parent?.deployer ?? null), chart: build.chart }
     return { deployer, build, objects, locate, chain: [...(parent?.chain ?? []), deployer.id] }
   }
 

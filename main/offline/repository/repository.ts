@@ -190,7 +190,9 @@ export class Repository {
   #findOutsideDeliveries(access: ClusterAccess | undefined): readonly KubeObject[] {
     const { inputs, isWhole } = this.#checkout
     const defined = new Set(
-      this.#scan.deliveries.map(({ object }) => `${object.kind}/${object.metadata.name}`),
+      this.#scan.deliveries.map(
+        ({ object }) => `${object.kind}/${object.metadata.namespace ?? ''}/${object.metadata.name}`,
+      ),
     )
     const overlaps = (folder: string): boolean =>
       inputs.some(input => isInFolder(folder, input) || isInFolder(input, folder))
@@ -199,7 +201,9 @@ export class Repository {
       const isAnyFolder = !isWhole && readsRoot(object)
       return (
         !isAnyFolder &&
-        !defined.has(`${object.kind}/${object.metadata.name}`) &&
+        !['', object.metadata.namespace].some(namespace =>
+          defined.has(`${object.kind}/${namespace}/${object.metadata.name}`),
+        ) &&
         findDeliveryFolders(this.#checkout, object).some(overlaps)
       )
     })

@@ -19,6 +19,15 @@ export interface Deployer {
   readonly destination: string
   /** Whether it deletes the objects that leave the repository. */
   readonly prunes: boolean
+  readonly chart?: ChartSummary | undefined
+}
+
+export interface ChartSummary {
+  readonly name: string
+  readonly version: string
+  /** Of its templates and values. */
+  readonly digest: string
+  readonly crdsDigest: string
 }
 
 export interface UnknownValues {

@@ -16,6 +16,13 @@ function requestsDeployment(before: KubeObject, after: KubeObject): boolean {
   if (!isFlux && deliveryKindOf(after) !== 'Application') return false
   if (at(after, 'operation') && !at(before, 'operation')) return true
   if (isFlux ? isDeliverySuspended(after) : getAutomatedSync(after) === null) return false
+  // The first automated sync also deploys or prunes whatever was left from earlier commits.
+  const wasAutomated = getAutomatedSync(before)
+  if (
+    !isFlux &&
+    (wasAutomated === null || (getAutomatedSync(after)?.prune === true && wasAutomated.prune !== true))
+  )
+    return true
   const key = isFlux ? 'reconcile.fluxcd.io/requestedAt' : 'argocd.argoproj.io/refresh'
   const request = textAt(after.metadata.annotations, key)
   return (

@@ -18,6 +18,7 @@ import {
   at,
   type Fields,
   isEqual,
+  isMapping,
   type KubeObject,
   listAt,
   namespacedName,
@@ -34,6 +35,8 @@ export const planSync: Planner<'sync'> = async (ctx, targets, { prune }) => {
   assertOperationSupported(ctx, 'sync', 'Only Argo CD Applications can be synced.')
   const username = ctx.api.session.state.get().userName || appFieldManager
   const plan = planForTargets(ctx, targets, 'sync', (target, name) => {
+    if (target.object.metadata.deletionTimestamp !== undefined)
+      throw operationError('NothingToDo', `Cannot sync ${name} because it is being deleted.`)
     if (isSyncRunning(target.object))
       throw operationError(
         'OperationRunning',
@@ -51,6 +54,7 @@ export const planSync: Planner<'sync'> = async (ctx, targets, { prune }) => {
     }
     const getReviewed = (object: KubeObject): unknown => [
       isSyncRunning(object),
+      object.metadata.deletionTimestamp ?? null,
       getComparedRevisions(object),
       prune && listPruned(object),
     ]
@@ -61,17 +65,26 @@ export const planSync: Planner<'sync'> = async (ctx, targets, { prune }) => {
 }
 
 /** One revision for each source. Empty if the status describes other sources, or the comparison failed. */
-function getComparedRevisions(application: KubeObject): readonly string[] {
+export function getComparedRevisions(application: KubeObject): readonly string[] {
   const sync = at(application, 'status', 'sync')
-  const identify = (spec: unknown): readonly unknown[] =>
-    getArgoSources({ spec }).map(source =>
-      ['repoURL', 'path', 'chart', 'targetRevision'].map(field => textAt(source, field)),
-    )
-  const sources = identify(application.spec)
+  const identify = (spec: unknown): unknown =>
+    withoutZeroValues([getArgoSources({ spec }), textAt(spec, 'destination', 'namespace')])
   // With `sourceHydrator`, the spec has no source to compare.
   const isCurrent =
-    sources.length === 0 || isEqual(sources, identify(at(sync, 'comparedTo') ?? application.spec))
+    getArgoSources(application).length === 0 ||
+    isEqual(identify(application.spec), identify(at(sync, 'comparedTo') ?? application.spec))
   return isCurrent && /^(Synced|OutOfSync)$/.test(textAt(sync, 'status')) ? getArgoRevisions(sync) : []
+}
+
+/** Go omits these from the status, except in a chart's values. */
+function withoutZeroValues(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutZeroValues)
+  if (!isMapping(value)) return value
+  return Object.fromEntries(
+    Object.entries(value)
+      .map(([name, item]) => [name, name === 'valuesObject' ? item : withoutZeroValues(item)])
+      .filter(([, item]) => item && !isEqual(item, {}) && !isEqual(item, [])),
+  )
 }
 
 function buildSync(application: KubeObject, prune: boolean): Fields {
@@ -111,7 +124,7 @@ function describeSync({ object, ref: { name } }: Target, prune: boolean): readon
   return [
     createConsequence(
       'info',
-      `Argo CD applies revision ${revision} of ${name} and runs its hooks. The result of the last sync is cleared. To deploy a newer commit, refresh the Application first.`,
+      `Argo CD applies revision ${revision} of ${name} and runs its hooks, as soon as the project’s sync windows allow it. The result of the last sync is cleared. To deploy a newer commit, refresh the Application first.`,
     ),
     prune ? pruning : createConsequence('info', `The sync of ${name} prunes nothing.`),
     ...warningIf(
