@@ -63,6 +63,9 @@ export function isCanceled(error: unknown): boolean {
 /** The error `reason` for a kind missing from a snapshot. The kind may still exist in the cluster. */
 export const notInSnapshotReason = 'NotInDump'
 
+/** The `reason` of the error that asks for one of a repository's clusters. Its `causes` are their names. */
+export const chooseClusterReason = 'ChooseCluster'
+
 export function isNotInSnapshot(error: AppErrorBody | null | undefined): boolean {
   return error?.reason === notInSnapshotReason
 }

@@ -14,9 +14,6 @@ export interface SnapshotProblem {
   readonly isDuplicate?: true
 }
 
-/** The `reason` of the error that asks for one of a repository's clusters. Its `causes` are their names. */
-export const chooseClusterReason = 'ChooseCluster'
-
 /** The folders of a snapshot that were built instead of read as they are. */
 export interface SnapshotRepository {
   readonly folders: readonly string[]

@@ -1,7 +1,6 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join, posix, relative, sep } from 'node:path'
-import { AppError } from '#shared/errors/index.ts'
-import { chooseClusterReason } from '#shared/ipc/index.ts'
+import { AppError, chooseClusterReason } from '#shared/errors/index.ts'
 import { deploysObjects } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { BuildTools } from './buildTools.ts'

@@ -1,11 +1,7 @@
 import { Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import {
-  type ContextEntry,
-  chooseClusterReason,
-  type Snapshot,
-  type SnapshotStatus,
-} from '#shared/ipc/index.ts'
+import { chooseClusterReason } from '#shared/errors/index.ts'
+import type { ContextEntry, Snapshot, SnapshotStatus } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { closeContext, removeSnapshot } from './contextActions.ts'
 import { ClusterChoice } from './Repository.tsx'

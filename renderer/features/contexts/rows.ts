@@ -5,7 +5,8 @@ import {
   type TableSnapshot,
 } from '#renderer/components/table/index.ts'
 import type { Tone } from '#renderer/components/ui/index.ts'
-import { type ContextEntry, chooseClusterReason, type Row, type SessionState } from '#shared/ipc/index.ts'
+import { chooseClusterReason } from '#shared/errors/index.ts'
+import type { ContextEntry, Row, SessionState } from '#shared/ipc/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 const columnWidths: readonly (readonly [name: string, maxChars: number])[] = [

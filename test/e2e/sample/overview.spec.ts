@@ -206,6 +206,8 @@ test('shows causes in a small window, and opens each fix', async ({ page, open }
     .filter({ hasText: 'no-latest-tag' })
     .getByRole('button', { name: 'Edit workload…' })
     .click()
+  await expect(page.getByRole('dialog')).toContainText('Managed by Argo CD')
+  await page.getByRole('button', { name: 'Apply to cluster…' }).click()
   await expect(editor).toContainText('name: catalog')
   await page.goBack()
   await page.getByRole('button', { name: 'Create parameter…' }).first().click()
