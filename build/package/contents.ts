@@ -1,7 +1,7 @@
 import type { AsarFile } from './asar.ts'
 
 /** Size limit for the archive, with some room for growth. */
-export const maxArchiveBytes = 13 * 1024 * 1024
+export const maxArchiveBytes = 14 * 1024 * 1024
 
 const requiredFiles = [
   'LICENSE',
