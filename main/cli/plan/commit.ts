@@ -58,6 +58,7 @@ export async function forecastCommit(
     notChecked: [
       ...omissions.filter(({ code }) => code !== 'buildFailed'),
       ...references.notChecked,
+      ...(access?.notChecked ?? []),
       ...commit.unreadFiles
         .filter(
           file => !omissions.some(({ code, position }) => code === 'buildFailed' && position?.file === file),
@@ -70,7 +71,6 @@ export async function forecastCommit(
     ],
     skipped: after.skipped,
     assumptions: [
-      ...(access?.assumptions ?? []),
       ...(assumed.length > 0
         ? [
             'The base is deployed and running, and the objects that it uses exist. The cluster has no other policies.',

@@ -1,7 +1,7 @@
 /** Reads what a cluster or snapshot knows about how a repository is deployed. */
 
 import { listObjectPages } from '#main/cluster/api/index.ts'
-import type { ClusterAccess } from '#main/offline/repository/index.ts'
+import type { ClusterAccess, NotChecked } from '#main/offline/repository/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import { deliveryGroups, type FluxReference } from '#shared/kinds/index.ts'
@@ -10,7 +10,8 @@ import { defaultNamespace } from '../namespace.ts'
 import type { OpenedSource } from '../session.ts'
 
 export interface SourceAccess extends ClusterAccess {
-  readonly assumptions: readonly string[]
+  /** Not empty if deliveries that could change the files were not listed. */
+  readonly notChecked: readonly NotChecked[]
 }
 
 const listedKinds = [
@@ -25,11 +26,13 @@ export const isPartialSnapshot = ({ engine, entry }: OpenedSource): boolean =>
 
 /** @throws AppError if a list fails for a reason other than permissions */
 export async function readAccess(source: OpenedSource): Promise<SourceAccess> {
-  const { resources } = source.api.discovery.get()
-  const assumptions = new Set<string>()
+  const { resources, failures } = source.api.discovery.get()
+  let isIncomplete = failures.some(({ groupVersion }) =>
+    listedKinds.some(key => key.split('/')[0] === groupVersion.split('/')[0]),
+  )
   const orIfForbidden = (fallback: () => Promise<readonly KubeObject[]>) => (error: unknown) => {
     if (!isAppError(error) || error.body.kind !== 'denied') throw error
-    assumptions.add('The Flux and Argo CD objects that you cannot list do not change these files.')
+    isIncomplete = true
     return fallback()
   }
   const lists = resources
@@ -53,7 +56,17 @@ export async function readAccess(source: OpenedSource): Promise<SourceAccess> {
   }
   return {
     objects,
-    assumptions: [...assumptions],
+    notChecked: isIncomplete
+      ? [
+          {
+            code: 'unknownValue',
+            object: { apiVersion: '', kind: 'Context', namespace: '', name: source.entry.name },
+            position: undefined,
+            reason:
+              'Could not list all Flux and Argo CD objects, so their patches, variables and pruning are unknown.',
+          },
+        ]
+      : [],
     get: ({ kind, namespace, name }) =>
       getOrCreate(reads, `${kind}/${namespace}/${name}`, () => read({ kind, namespace, name })),
   }

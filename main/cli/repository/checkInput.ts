@@ -125,9 +125,14 @@ export async function openCheckInput(
   return async (source, namespaceFlag) => {
     if (literal !== null && repositories.length === 0) return literal
     const access = await readAccess(source)
-    const { assumptions } = access
-    if (literal !== null && !repositories.some(item => item.needsRendering(access)))
-      return { ...literal, coverage: { ...literal.coverage, assumptions } }
+    if (literal !== null && !repositories.some(item => item.needsRendering(access))) {
+      // Plain manifests are checked as `apply` would send them.
+      const notes = access.notChecked.map(item => ({ ...item, isNote: true }))
+      return {
+        ...literal,
+        coverage: { ...literal.coverage, notChecked: [...literal.coverage.notChecked, ...notes] },
+      }
+    }
     const renderOptions = {
       tools: new BuildTools({ signal: source.signal }),
       access,
@@ -141,14 +146,14 @@ export async function openCheckInput(
           await withBuildProgress(onProgress => repository.render({ ...renderOptions, onProgress })),
         ),
       )
-    return joinInputs(parts, assumptions)
+    return joinInputs(parts, access.notChecked)
   }
 }
 
 const isNamed = ({ file, kustomization }: ManifestFile, named: readonly string[]): boolean =>
   file === 'standard input' || kustomization !== undefined || named.includes(file)
 
-function joinInputs(parts: readonly CheckInput[], assumptions: readonly string[]): CheckInput {
+function joinInputs(parts: readonly CheckInput[], accessGaps: readonly NotChecked[]): CheckInput {
   const coverages = parts.map(({ coverage }) => coverage)
   const clusters = [...new Set(coverages.flatMap(({ cluster }) => cluster || []))]
   if (clusters.length > 1)
@@ -163,9 +168,9 @@ function joinInputs(parts: readonly CheckInput[], assumptions: readonly string[]
       cluster: clusters[0] ?? '',
       checkedCount: 0,
       isRendered: true,
-      notChecked,
+      notChecked: [...notChecked, ...accessGaps],
       skipped: coverages.flatMap(item => item.skipped),
-      assumptions: [...assumptions, ...coverages.flatMap(item => item.assumptions)],
+      assumptions: coverages.flatMap(item => item.assumptions),
     },
   }
 }

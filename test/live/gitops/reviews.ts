@@ -176,6 +176,19 @@ export function testManagedObjects(getFixture: GetFixture): void {
     )
     for (const kind of ['Kustomization', 'Application'])
       expect(stderr).toContain(`unknown, because the ${kind} could not be read`)
+    const checkOut = (value: string): string =>
+      writeFiles(mkdtempSync(join(getFixture().app.home, 'checkout-')), {
+        'a.yaml': configMap('a', { value }),
+      })
+    const plan = await gatehouse(
+      `plan -f ${checkOut('b')} --base ${checkOut('a')}`,
+      '',
+      getFixture().cluster.userKubeconfig('team'),
+    )
+    expect(plan).toMatchObject({
+      code: 3,
+      stderr: expect.stringMatching(/not checked: .*Could not list all Flux/),
+    })
   })
 
   describe.skipIf(findTool('kustomize') === undefined)('a patch to commit', () => {
